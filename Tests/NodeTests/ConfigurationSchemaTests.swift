@@ -58,8 +58,8 @@ struct ConfigurationSchemaTests {
         func page(_ path: String) throws -> String {
             try String(contentsOf: Self.root.appendingPathComponent(path), encoding: .utf8)
         }
-        #expect(try page("docs/operating/configuration.md").contains(ConfigurationPrinter.table()))
-        #expect(try page("docs/operating/metrics.md").contains(MetricCatalog.table()))
+        #expect(try page("docs/reference/configuration.md").contains(ConfigurationPrinter.table()))
+        #expect(try page("docs/reference/metrics.md").contains(MetricCatalog.table()))
     }
 
     @Test("The effective configuration reads back as what it shows")

@@ -13,8 +13,10 @@ public enum ImportOperation: UInt8, Sendable, CaseIterable {
 }
 
 extension APIError {
+    /// The author was no member. The proof stays valid.
     package static let needsInvite = APIError(
         status: 403, code: 910_040, message: "Join the guild by an invite first, then open this link again.")
+    /// The person or the author was kicked, pruned or once banned. The proof stays valid, but gives no roles.
     package static let removedFromGuild = APIError(
         status: 403, code: 910_046,
         message: "You were removed from this guild. Join it by a new invite, then open this link again.")

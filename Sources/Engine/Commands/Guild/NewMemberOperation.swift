@@ -28,6 +28,7 @@ extension APIError {
         status: 400, code: 150_024, message: "A rejected join request cannot be replaced or withdrawn for 24 hours.")
     package static let joinRequestReviewed = APIError(
         status: 400, code: 910_030, message: "The join request has been reviewed already.")
+    /// A rejected person has applied again after approval was turned off.
     package static let noApplications = APIError(
         status: 403, code: 910_032, message: "This guild takes no applications. Join it by an invite.")
     package static let noOnboarding = APIError(status: 400, code: 910_033, message: "This guild has no onboarding.")

@@ -32,6 +32,7 @@ extension APIError {
     package static let lockedDown = APIError(
         status: 403, code: 200000, message: "New members cannot write during the lockdown.")
 
+    /// AutoMod or a limit for new members has blocked the message. A rule's `custom_message` replaces the text.
     package static func blocked(_ explanation: String?) -> APIError {
         APIError(status: 400, code: 200000, message: explanation ?? "Message was blocked by automatic moderation")
     }

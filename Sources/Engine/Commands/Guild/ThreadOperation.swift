@@ -41,6 +41,7 @@ public enum ThreadOperation: UInt8, Sendable, CaseIterable {
 }
 
 extension APIError {
+    /// That holds even after the thread is deleted.
     public static let threadExists = APIError(
         status: 400, code: 160004, message: "A thread has already been created for this message")
     package static let threadArchived = APIError(status: 400, code: 50083, message: "Thread is archived")

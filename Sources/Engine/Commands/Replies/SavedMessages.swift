@@ -32,7 +32,7 @@ public struct SavedMessages: TypedReply {
         }
     }
 
-    /// The error code for one bookmark too many.
+    /// Status 400: the person has the most bookmarks that they can have.
     public static let fullCode = 30_074
 
     /// The last saved first.

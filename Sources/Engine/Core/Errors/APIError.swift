@@ -2,7 +2,8 @@
 public struct APIError: Error, Sendable, Equatable {
     /// The HTTP status.
     public var status: Int
-    /// The code of the table of protocol 3.5; 0 where it has none.
+    /// The code that clients tell errors apart by, or 0. docs/reference/errors.md lists each code that the sources give,
+    /// with its message and the comment above its declaration.
     public var code: Int
     /// A sentence for people.
     public var message: String
@@ -55,7 +56,7 @@ extension APIError {
         form(FormErrors([FormErrors.Entry(path: path, code: code, message: message)]))
     }
 
-    /// 400/50035 with the complaints gathered.
+    /// `errors` names each field and its fault.
     public static func form(_ errors: FormErrors) -> APIError {
         APIError(status: 400, code: 50035, message: "Invalid Form Body", form: errors)
     }
@@ -79,7 +80,7 @@ extension APIError {
     }
 }
 
-/// Every row of the table of protocol 3.5.
+/// The errors that several features share.
 extension APIError {
     public static let unauthorized = APIError(status: 401, code: 0, message: "401: Unauthorized")
     public static let notFound = APIError(status: 404, code: 0, message: "404: Not Found")
@@ -105,6 +106,7 @@ extension APIError {
     public static let onlyPeople = APIError(status: 403, code: 20001, message: "Bots cannot use this endpoint")
     public static let onlyBots = APIError(status: 403, code: 20002, message: "Only bots can use this endpoint")
 
+    /// Nothing was stored. Retry after `Retry-After` and a random pause.
     public static let notCommitted = APIError(
         status: 503, code: 130000, message: "The write could not be committed in time. Nothing was stored.",
         retryAfter: 1)
@@ -113,6 +115,7 @@ extension APIError {
     public static let overloaded = APIError(
         status: 503, code: 130000, message: "The server is overloaded. Try again in a moment.", retryAfter: 1)
 
+    /// A person can be in 200 guilds, and a bot in 2,500. A bot creates none from 200 on.
     public static let tooManyGuilds = APIError(status: 400, code: 30001, message: "Maximum number of guilds reached")
     public static let tooManyPins = APIError(
         status: 400, code: 30003, message: "Maximum number of pins reached for the channel (250)")
@@ -125,6 +128,7 @@ extension APIError {
     public static let tooManyChannels = APIError(
         status: 400, code: 30013, message: "Maximum number of guild channels reached (500)")
 
+    /// A lockdown has this effect too.
     public static let invitesPaused = APIError(
         status: 403, code: 40069, message: "Invites to this guild are paused.")
     public static let bannedFromGuild = APIError(
@@ -135,12 +139,14 @@ extension APIError {
     public static let crossOrigin = APIError(
         status: 403, code: 40333, message: "Cross-origin requests cannot use cookies")
 
+    /// The caller is no member of the guild, or cannot view the channel.
     public static let missingAccess = APIError(status: 403, code: 50001, message: "Missing Access")
     public static let notInDirectMessage = APIError(
         status: 403, code: 50003, message: "Cannot execute action on a DM channel")
     public static let notAuthor = APIError(
         status: 403, code: 50005, message: "Cannot edit a message authored by another user")
     public static let emptyMessage = APIError(status: 400, code: 50006, message: "Cannot send an empty message")
+    /// They have blocked the caller, their DMs are closed or paused, or they are a plugin that takes none.
     public static let cannotMessageUser = APIError(
         status: 403, code: 50007, message: "Cannot send messages to this user")
     public static let verificationTooHigh = APIError(
@@ -161,9 +167,12 @@ extension APIError {
     public static let pollCannotBeEdited = APIError(
         status: 400, code: 520003, message: "Cannot edit a poll message")
 
+    /// Somebody who has blocked the caller answers in the same way.
     public static let friendRequestsClosed = APIError(
         status: 400, code: 80000, message: "Incoming friend requests disabled.")
+    /// The message's author has blocked the caller.
     public static let reactionBlocked = APIError(status: 403, code: 90001, message: "Reaction blocked")
+    /// The caller has blocked that person.
     public static let friendRequestBlocked = APIError(status: 400, code: 80001, message: "Friend request blocked.")
     public static let friendRequestToSelf = APIError(
         status: 400, code: 80003, message: "Cannot send friend request to self.")
@@ -171,6 +180,7 @@ extension APIError {
         status: 400, code: 80004, message: "No users with that username exist.")
 
     public static let internalFailure = APIError(status: 500, code: 0, message: "500: Internal Server Error")
+    /// A change may or may not have been made.
     public static let serviceUnavailable = APIError(
         status: 503, code: 0, message: "503: Service Unavailable", retryAfter: 1)
 }

@@ -1,118 +1,250 @@
 /// Every event of the gateway (protocol 7.9). The raw value is a stable number for logs and the links between nodes;
-/// numbers are never given twice.
+/// numbers are never given twice. A case's comment describes its payload in docs/reference/events.md.
 public enum EventKind: UInt8, Sendable, CaseIterable {
+    /// The first state of a session (protocol 7.7).
     case ready = 1
+    /// `{}`, after the events that a RESUME has replayed.
     case resumed = 2
+    /// A whole guild (protocol 6.6), when the session starts, the guild is joined, or its outage ends.
     case guildCreate = 3
+    /// The guild, with its roles.
     case guildUpdate = 4
+    /// `{id, unavailable?}`. With `unavailable` it is an outage. Otherwise the membership has ended.
     case guildDelete = 5
+    /// `{guild_id, role}`.
     case guildRoleCreate = 6
+    /// `{guild_id, role}`.
     case guildRoleUpdate = 7
+    /// `{guild_id, role_id}`.
     case guildRoleDelete = 8
+    /// The member, with `user` and `guild_id`.
     case guildMemberAdd = 9
+    /// The member, with `user` and `guild_id`.
     case guildMemberUpdate = 10
+    /// `{guild_id, user}`.
     case guildMemberRemove = 11
+    /// `{guild_id, members, chunk_index, chunk_count, not_found, presences?, nonce?}` answers op 8, with up to 1,000
+    /// members.
     case guildMembersChunk = 12
+    /// `{guild_id, user}`, before the member's GUILD_MEMBER_REMOVE.
     case guildBanAdd = 13
+    /// `{guild_id, user}`.
     case guildBanRemove = 14
+    /// `{guild_id, emojis}`.
     case guildEmojisUpdate = 15
+    /// The channel, also when it comes into view. A DM's precedes its first message.
     case channelCreate = 16
+    /// The channel.
     case channelUpdate = 17
+    /// The channel, also when it leaves the view.
     case channelDelete = 18
+    /// `{guild_id?, channel_id, last_pin_timestamp}`. Unlike on Discord, it also comes when the newest pin's message is
+    /// deleted.
     case channelPinsUpdate = 19
+    /// The message, with `guild_id` and `member` in a guild. Its author gets it too.
     case messageCreate = 20
+    /// The whole message, as in MESSAGE_CREATE.
     case messageUpdate = 21
+    /// `{id, channel_id, guild_id?}`.
     case messageDelete = 22
+    /// `{ids, channel_id, guild_id?}`, and `expired: true` if retention has deleted them.
     case messageDeleteBulk = 23
+    /// `{user_id, channel_id, message_id, guild_id?, member?, emoji, message_author_id, burst, burst_colors, type}`.
     case messageReactionAdd = 24
+    /// As MESSAGE_REACTION_ADD, without `member` and `message_author_id`.
     case messageReactionRemove = 25
+    /// `{channel_id, message_id, guild_id?}`.
     case messageReactionRemoveAll = 26
+    /// `{channel_id, message_id, guild_id?, emoji}`.
     case messageReactionRemoveEmoji = 27
+    /// `{channel_id, guild_id?, user_id, timestamp, member?}`, with the time in seconds. Clients show it for 10 s. The
+    /// typist's own sessions may not get it.
     case typingStart = 28
+    /// `{user: {id}, status, activities, client_status, guild_id?}`. A bot gets one for each shared guild, and a friend
+    /// one without `guild_id`.
     case presenceUpdate = 29
+    /// The own user.
     case userUpdate = 30
+    /// `{channel_id, message_id, version, guild_id?, manual?, mention_count?}`: the own read mark has moved (protocol
+    /// 9.2).
     case messageAck = 31
+    /// The relationship, with `should_notify` for a new request (protocol 9.1).
     case relationshipAdd = 32
+    /// The relationship, after a change of its nickname or its user.
     case relationshipUpdate = 33
+    /// The relationship that has ended.
     case relationshipRemove = 34
+    /// `{channel_id, user_id, message_id, seq, timestamp}`: another recipient has read a DM or group (protocol 10.3).
     case readReceipt = 35
+    /// The invite, for those with MANAGE_CHANNELS in its channel.
     case inviteCreate = 36
+    /// `{channel_id, guild_id, code}`, for those with MANAGE_CHANNELS in that channel.
     case inviteDelete = 37
+    /// The interaction, for its bot. The person who began it gets `{id, nonce}` when the server has accepted it.
     case interactionCreate = 38
+    /// `{id, nonce}`: the bot has responded.
     case interactionSuccess = 39
+    /// `{id, nonce}`: the bot has no session, its endpoint failed, or the time is up.
     case interactionFailure = 40
+    /// The voice state. In a call, its `guild_id` is null and it has no `member` (protocol 9.6).
     case voiceStateUpdate = 41
+    /// `{token, guild_id, channel_id, session_id, endpoint}`, for the session that has joined. The endpoint is
+    /// `HOST[:PORT]/voice`.
     case voiceServerUpdate = 42
+    /// `{guild_id, channel_id}`.
     case webhooksUpdate = 43
+    /// The own settings have changed (protocol 9.5).
     case userSettingsUpdate = 44
+    /// The own notification settings for a guild, or for DMs.
     case userGuildSettingsUpdate = 45
+    /// `{id, note}`: the own note about a user.
     case userNoteUpdate = 46
+    /// Clients do not get it. It carries orders for a user's sessions between nodes.
     case sessionsReplace = 47
+    /// The entry, for bots with VIEW_AUDIT_LOG. People with that permission get those about plugins.
     case guildAuditLogEntryCreate = 48
+    /// `{channel_id, user}`, for a group's other recipients.
     case channelRecipientAdd = 49
+    /// `{channel_id, user}`, for a group's other recipients.
     case channelRecipientRemove = 50
+    /// The thread. Its viewers get it with `newly_created`, and a member who joins with `member`. After a move, each
+    /// person who gains it gets it, and if it is active each bot that sees it.
     case threadCreate = 51
+    /// The thread, for its viewers. After a move, those are the new channel's.
     case threadUpdate = 52
+    /// The thread's ids, for its viewers, and for whoever loses it by leaving, a removal or a move. A move gives the
+    /// old `parent_id`.
     case threadDelete = 53
+    /// The active threads, for a member who gains a channel, gains or loses MANAGE_THREADS there (also by a timeout),
+    /// or becomes or stops being a plugin's staff.
     case threadListSync = 54
+    /// The own thread member, when the thread is unarchived.
     case threadMemberUpdate = 55
+    /// Who has joined or left a thread, for its members, the removed member, and the bots that see it.
     case threadMembersUpdate = 56
+    /// `{user_id, channel_id, message_id, guild_id?, answer_id, count}`. Flux's own `count` is the answer's new number
+    /// of votes.
     case messagePollVoteAdd = 57
+    /// As MESSAGE_POLL_VOTE_ADD.
     case messagePollVoteRemove = 58
+    /// The rule, for bots with MANAGE_GUILD.
     case autoModerationRuleCreate = 59
+    /// The rule, for bots with MANAGE_GUILD.
     case autoModerationRuleUpdate = 60
+    /// The rule, for bots with MANAGE_GUILD.
     case autoModerationRuleDelete = 61
+    /// What a rule did, for bots with MANAGE_GUILD. One that cannot view the channel gets `redacted: true` in place of
+    /// the text and the match.
     case autoModerationActionExecution = 62
+    /// A command's permissions, for its bot.
     case applicationCommandPermissionsUpdate = 63
+    /// `{id, nonce, choices}`: the bot's suggestions.
     case applicationCommandAutocompleteResponse = 64
+    /// `{id, nonce, custom_id, title, components}`: the bot asks for a form.
     case interactionModalCreate = 65
+    /// `{guild_id}`: a queue of reports that the person reads has changed. It is null for the server's queue.
     case reportUpdate = 66
+    /// `{announcement}`, with the other fields of `GET /users/@me/server` that have changed.
     case announcementUpdate = 67
+    /// `{channel_id, session_id, code, message}` refuses this session's op 4 (protocol 9.6).
     case voiceRefusal = 68
+    /// `{channel_id, ringing, voice_states}`. It also follows READY, and may repeat.
     case callCreate = 69
+    /// As CALL_CREATE.
     case callUpdate = 70
+    /// The call in `channel_id` has ended.
     case callDelete = 71
+    /// The stage instance.
     case stageInstanceCreate = 72
+    /// The stage instance.
     case stageInstanceUpdate = 73
+    /// The stage instance.
     case stageInstanceDelete = 74
+    /// `{message_id}`: the person has dismissed a mention.
     case recentMentionDelete = 75
+    /// `{save_data: {channel_id, message_id, saved_at, due_at?}}`: a bookmark is new or has changed.
     case savedMessageCreate = 76
+    /// The `save_data` of a bookmark that is gone.
     case savedMessageDelete = 77
+    /// `{guild_id, stickers}`.
     case guildStickersUpdate = 78
+    /// `{guild_id, soundboard_sounds}` answers op 31, for each of the session's guilds.
     case soundboardSounds = 79
+    /// `{guild_id, channels: [{id, status?, voice_start_time?}]}` answers op 43 with the voice channels in view. The
+    /// time is in seconds, and may move forward when the guild changes nodes.
     case channelInfo = 80
+    /// `{guild_id}`, after a bot has come or gone. After a change of a plugin it has `plugin_id`, and goes to members
+    /// with MANAGE_GUILD.
     case guildIntegrationsUpdate = 81
+    /// The integration with `guild_id`, for bots with MANAGE_GUILD.
     case integrationCreate = 82
+    /// `{id, guild_id, application_id}`, for bots with MANAGE_GUILD.
     case integrationDelete = 83
+    /// `{nonce?, channels: [{id, last_seq, epoch}]}` answers op 102 (protocol 10.7).
     case watchAck = 84
+    /// `{guild_id, channel_id, last_message_id, deleted_up_to?}`, for sessions with `watch` (protocol 10.7).
     case channelUnread = 85
+    /// `{guild_id, channel_id, message_id, mention_count}`, for sessions with `watch` (protocol 10.7).
     case mentionsUpdate = 86
+    /// The rows that op 14 has asked for (protocol 10.8).
     case memberListUpdate = 87
+    /// `{id, type, due_at}` with `channel_id` or `guild_id`: a reminder has fired.
     case reminderCreate = 88
+    /// `{id}`.
     case reminderDelete = 89
+    /// `{scheduled_message_id}` tells the author of any change. It can be lost if a node dies.
     case scheduledMessageUpdate = 90
+    /// The event, also when it comes into view.
     case guildScheduledEventCreate = 91
+    /// The event, also when one of its exceptions changes.
     case guildScheduledEventUpdate = 92
+    /// The event, also when it leaves the view.
     case guildScheduledEventDelete = 93
+    /// `{guild_scheduled_event_id, user_id, guild_id}`.
     case guildScheduledEventUserAdd = 94
+    /// As GUILD_SCHEDULED_EVENT_USER_ADD, also when an interested member leaves.
     case guildScheduledEventUserRemove = 95
+    /// `{guild_id, status, request}`, for members with KICK_MEMBERS. The applicant gets it without the responses and
+    /// the reviewer.
     case guildJoinRequestCreate = 96
+    /// As GUILD_JOIN_REQUEST_CREATE.
     case guildJoinRequestUpdate = 97
+    /// `{guild_id, id, user_id}`, for the applicant and for members with KICK_MEMBERS.
     case guildJoinRequestDelete = 98
+    /// The sound.
     case guildSoundboardSoundCreate = 99
+    /// The sound.
     case guildSoundboardSoundUpdate = 100
+    /// `{sound_id, guild_id}`.
     case guildSoundboardSoundDelete = 101
+    /// `{guild_id, channel_id, user_id, sound_id, sound_volume, emoji}` tells everybody in a voice channel to play a
+    /// sound.
     case voiceChannelEffectSend = 102
+    /// `{channel_id, guild_id, up_to, last_message_id, seq, epoch}`: an import, a claim or a restoration has added or
+    /// changed messages with ids up to `up_to`, so load them again. This event is in the channel's log, but those
+    /// messages are not.
     case channelHistoryUpdate = 103
+    /// The safety settings with `guild_id`, for those with MANAGE_GUILD or BAN_MEMBERS.
     case guildSafetyUpdate = 115
+    /// The undo, for the guild's owner: when it starts, after every 25 items, and when it ends.
     case guildUndoUpdate = 130
+    /// `{guild_id}` tells the owner that an item, or the guild itself, was deleted, restored or purged.
     case guildDeletedItemsUpdate = 131
+    /// `{guild_id}` tells the owner that a suspension, an exposed secret or a hold has changed.
     case guildSuspensionsUpdate = 135
+    /// `{guild_id, member_count}` replaces the events of a change to many members (protocol 10.6).
     case guildMembersRefresh = 136
+    /// `{channel_id, guild_id, rolled_back_to}`: the events after that seq were never stored (protocol 10.5).
     case channelRollback = 120
+    /// `{channel_id}`: fetch the read receipts again (protocol 10.3).
     case readReceiptsUpdate = 121
+    /// `{id, guild_id, status}`. It also follows the CHANNEL_CREATE of a channel that comes into view, and precedes
+    /// CHANNEL_DELETE with null.
     case voiceChannelStatusUpdate = 122
+    /// `{}` if the list of other servers or the account's home has changed, or `{home: {mentions, ringing, reachable}}`
+    /// with what waits at home.
     case userRemotesUpdate = 123
+    /// `{code, message}`: the person's encoder was refused (protocol 9.8).
     case streamRefusal = 127
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.

@@ -145,7 +145,8 @@ extension ModeratorRecord {
 }
 
 extension APIError {
-    /// Clients read the path from the message, because the refused request need not name its guild.
+    /// The account has a hold. Clients read the path from the message, because the refused request need not name its
+    /// guild.
     package static func confirmationRequired(in guildID: GuildID) -> APIError {
         APIError(
             status: 403, code: 910_210,

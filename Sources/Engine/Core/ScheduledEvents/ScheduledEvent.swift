@@ -125,6 +125,7 @@ package struct ScheduledEvent: Sendable, Equatable {
 }
 
 extension APIError {
+    /// The caller may be unable to view its channel.
     package static let unknownEvent = APIError(status: 404, code: 10070, message: "Unknown Guild Scheduled Event")
     package static let unknownEventException = APIError(
         status: 404, code: 10070, message: "Unknown Guild Scheduled Event Exception")

@@ -48,5 +48,6 @@ extension JSON {
 extension APIError {
     public static let alreadyCrossposted = APIError(
         status: 400, code: 40033, message: "This message has already been crossposted.")
+    /// Polls, forwards, system messages and copies cannot be published.
     public static let cannotBeCrossposted = APIError(status: 400, code: 50068, message: "Invalid message type")
 }

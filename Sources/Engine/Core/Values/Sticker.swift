@@ -83,7 +83,9 @@ extension APIError {
     public static let unknownSticker = APIError(status: 404, code: 10060, message: "Unknown Sticker")
     public static let tooManyStickers = APIError(
         status: 400, code: 30039, message: "Maximum number of stickers reached (\(Sticker.limit))")
+    /// The sticker does not exist, or the sender is no member of its guild.
     public static let invalidSticker = APIError(status: 400, code: 50081, message: "Invalid sticker sent")
+    /// Another guild's sticker needs USE_EXTERNAL_STICKERS.
     public static let stickerNotAllowed = APIError(
         status: 403, code: 50600, message: "You do not have permission to send this sticker")
 }

@@ -58,6 +58,7 @@ extension APIError {
         status: 400, code: 50161, message: "Voice messages must have duration_secs and a waveform in base64")
     public static let voiceMessageCannotBeEdited = APIError(
         status: 400, code: 50162, message: "Voice messages cannot be edited")
+    /// It needs SEND_VOICE_MESSAGES, also in a forward.
     public static let voiceMessageNotAllowed = APIError(
         status: 403, code: 50173, message: "You cannot send voice messages in this channel")
 }

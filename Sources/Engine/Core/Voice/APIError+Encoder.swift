@@ -10,7 +10,8 @@ extension APIError {
     package static let callIsConnecting = APIError(
         status: 503, code: 40104, message: "Your browser is not connected to the call yet. Try again in a moment.",
         retryAfter: 2)
-    /// The code of the refusals that the media engine itself explains to the browser.
+    /// Status 400, 422 or 503: the encoder's offer is invalid, browsers could not play it, or the node has too many
+    /// encoders. The media engine itself explains it to the browser.
     package static let refusedOfferCode = 50102
 
     package init(_ problem: EncoderProblem) {

@@ -26,7 +26,9 @@ extension APIError {
     static let tooManySpeakers = APIError(
         status: 400, code: 30102, message: "Maximum number of speakers reached (\(VoiceLimits.speakersOnStage))")
     static let notInVoice = APIError(status: 400, code: 40032, message: "Target user is not connected to voice.")
+    /// It is over, or was replaced.
     static let unknownStream = APIError(status: 404, code: 10049, message: "Unknown Stream")
+    /// A node of the cluster may also be too old for voice.
     static let voiceIsOff = APIError(status: 403, code: 40100, message: "Voice is turned off on this server.")
     static let mayNotStream = APIError(status: 403, code: 50100, message: "You may not show a camera or a screen here.")
     static let soundWhileMuted = APIError(
@@ -35,6 +37,7 @@ extension APIError {
         status: 400, code: 50168, message: "User must be in voice channel to send voice channel effect")
     static let stageIsOpen = APIError(status: 400, code: 150006, message: "The Stage is already open")
 
+    /// A voice channel holds 99 people or its `user_limit`, and a stage 10,000. MOVE_MEMBERS passes `user_limit`.
     static func roomIsFull(_ limit: Int) -> APIError {
         APIError(status: 400, code: 30100, message: "Maximum number of people in this channel reached (\(limit))")
     }

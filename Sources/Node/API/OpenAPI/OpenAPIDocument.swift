@@ -37,6 +37,11 @@ struct OpenAPIDocument {
         operation["operationId"] = .string(words.filter { !["a", "an", "the"].contains($0) }.joined(separator: "_"))
         operation["summary"] = .string(description.summary)
         operation["tags"] = [.string(tag)]
+        operation["description"] = description.notes.map(JSON.string)
+        operation["x-permissions"] = .array(description.permissions.names.map(JSON.string))
+        operation["x-error-codes"] = .array(description.errors.map { JSON($0) })
+        operation["x-rate-limit"] = route.limit.map { .string($0.name) }
+        operation["x-cluster-version"] = route.version.map { .string($0.description) }
         if let access = route.tokenAccess(user: "@me")?.name { operation["x-token-access"] = .string(access) }
         let captured = route.path.split(separator: "/").filter { $0.hasPrefix("{") }.map { segment -> JSON in
             let name = String(segment.dropFirst().dropLast())

@@ -9,7 +9,7 @@ public struct Route: Sendable {
     /// Runs for a verified caller within the limits. What it throws becomes the refusal of protocol 3.5.
     public typealias Handler = @Sendable (APIRequest) async throws -> APIResponse
 
-    /// What the OpenAPI document says about a route. Nothing is validated against it.
+    /// What the OpenAPI document and docs/reference say about a route. Nothing is validated against it.
     struct Description: Sendable {
         let summary: String
         let segments: [String: Schema]
@@ -19,6 +19,9 @@ public struct Route: Sendable {
         let form: Schema?
         let responses: [Int: Schema?]
         let mediaType: String
+        let permissions: Permissions
+        let errors: [Int]
+        let notes: String?
     }
 
     let method: HTTPRequest.Method
@@ -44,13 +47,16 @@ public struct Route: Sendable {
     ///   - takesFiles: whether the body may also be a message's form with files.
     ///   - form: the parts of another form that the body may be.
     ///   - responses: the successful responses by status; nil for one without a body.
+    ///   - needs: the permissions that every request needs in its guild or channel. It checks nothing: the handler or the actor does.
+    ///   - errors: the codes of the refusals that are particular to this route.
+    ///   - notes: sentences in Markdown with what else a caller must know, such as a permission that only some requests need.
     @inline(never)  // It has hundreds of callers, and each runs once.
     package init(
         _ method: HTTPRequest.Method, _ path: String, _ summary: String, access: Access, scope: OAuthScope? = nil,
         limit: RateLimitBucket? = nil,
         segments: [String: Schema]? = nil, query: Schema? = nil, headers: Schema? = nil, body: Schema? = nil,
         takesFiles: Bool = false, form: Schema? = nil, response: Schema? = nil, responses: [Int: Schema?]? = nil,
-        mediaType: String? = nil,
+        mediaType: String? = nil, needs: Permissions? = nil, errors: [Int]? = nil, notes: String? = nil,
         handler: @escaping Handler
     ) {
         self.init(method, atRoot: path, handler: handler)
@@ -61,7 +67,7 @@ public struct Route: Sendable {
             summary: summary, segments: segments ?? [:], query: query ?? [:], headers: headers ?? [:], body: body,
             form: takesFiles ? body.map { ["payload_json?": $0, "files[0]?": .bytes] } : form,
             responses: responses ?? [response == nil ? 204 : 200: response],
-            mediaType: mediaType ?? "application/json")
+            mediaType: mediaType ?? "application/json", permissions: needs ?? [], errors: errors ?? [], notes: notes)
     }
 
     /// A route at the root of the origin, such as a file. It has no access check, no rate limit and no description.
@@ -72,6 +78,13 @@ public struct Route: Sendable {
     }
 
     static let formType = "application/x-www-form-urlencoded"
+
+    /// The route as a request needs it, which is cheaper to copy.
+    var withoutDescription: Route {
+        var route = self
+        route.description = nil
+        return route
+    }
 
     var takesBearer: Bool { scope != nil || access == .bearer }
 

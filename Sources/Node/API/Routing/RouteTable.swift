@@ -72,6 +72,7 @@ public final class RouteTable {
     }
 
     private func add(_ route: Route) {
+        let route = route.withoutDescription
         let mayHoldSecrets = route.mayHoldSecrets
         router.on(RouterPath("/api" + route.path), method: route.method) { [authenticator, limits] http, context in
             if let page = route.page, http.headers.acceptsHTML, http.headers[.authorization] == nil {

@@ -44,7 +44,7 @@ public enum ConfigurationPrinter {
         return lines.joined(separator: "\n") + "\n"
     }
 
-    /// The same as a table in Markdown, for `docs/operating/configuration.md`.
+    /// The same as a table in Markdown, for `docs/reference/configuration.md`.
     public static func table() -> String {
         let preset = NodeConfiguration()
         let rows = ConfigurationSchema.keys.map { key in

@@ -11,16 +11,19 @@ extension PluginFeature {
         let path = "/guilds/{guild}/plugins/{plugin}/address"
         Route(
             .get, path, "Get a plugin's address", access: .person, segments: ["plugin": .text],
-            response: ["url": .nullable(.text)]
+            response: ["url": .nullable(.text)], needs: .manageGuild, errors: [910_160],
+            notes: "It needs the rights to change the plugin. `url` is null before the first save or reset."
         ) { .secret(try await PluginEditor(self, $0, changes: false).address(resets: false)) }
         Route(
             .post, path, "Reset a plugin's address", access: .person, limit: .guildChange, segments: ["plugin": .text],
-            response: ["url": .text]
+            response: ["url": .text], needs: .manageGuild, errors: [910_160],
+            notes: "It needs the rights to change the plugin."
         ) { .secret(try await PluginEditor(self, $0).address(resets: true)) }
         for method in [HTTPRequest.Method.get, .post, .put, .patch, .delete] {
             Route(
                 method, PluginAddress.route, "Send a \(method.rawValue) request to a plugin", access: .anyone,
-                segments: ["plugin": .text, "token": .text], responses: [200: .bytes, 204: nil], mediaType: "*/*"
+                segments: ["plugin": .text, "token": .text], responses: [200: .bytes, 204: nil], mediaType: "*/*",
+                errors: [910_160]
             ) { try await receive($0) }
         }
     }

@@ -1,6 +1,7 @@
 import FluxCore
 
 extension APIError {
+    /// There is no such plugin or address.
     static let unknownPlugin = APIError(status: 404, code: 910_160, message: "Unknown Plugin")
     static let pluginTakesNoRequests = APIError(
         status: unknownPlugin.status, code: unknownPlugin.code, message: "This plugin takes no incoming requests.")

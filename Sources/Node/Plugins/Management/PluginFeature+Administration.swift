@@ -14,10 +14,18 @@ extension PluginFeature {
         previewRoute
         administration.admin(
             .put, "/admin/plugins/{plugin}", "Install a plugin", segments: ["plugin": .text],
-            body: ["files": .map(.text)], response: .serverPlugin
+            body: ["files": .map(.text)], response: .serverPlugin,
+            notes: """
+                `files` has the texts by name, in up to 4 MiB. It does not refuse a downgrade, so show the preview
+                first. A server holds up to 200 plugins.
+                """
         ) { try await install($0.text("plugin"), from: $0.json(limit: Self.bodyLimit)) }
         administration.admin(
-            .delete, "/admin/plugins/{plugin}", "Remove a plugin", segments: ["plugin": .text], response: ["id": .text]
+            .delete, "/admin/plugins/{plugin}", "Remove a plugin", segments: ["plugin": .text], response: ["id": .text],
+            errors: [910_160],
+            notes: """
+                Its bots and its data leave every guild. If it replaced a bundled plugin, that returns and keeps both.
+                """
         ) { request in
             let id = try request.text("plugin")
             try await remove(id)

@@ -11,7 +11,11 @@ extension PluginFeature {
     var previewRoute: Route {
         administration.admin(
             .post, "/admin/plugin-previews", "Preview a plugin", body: ["archive?": .text, "files?": .map(.text)],
-            response: .pluginPreview
+            response: .pluginPreview,
+            notes: """
+                It takes a file in base64 as `archive`, or `files`, in up to 14 MiB, and installs nothing. `current` is
+                the plugin that it would replace, and `added` what it asks for beyond that.
+                """
         ) { try await preview($0.json(limit: Self.previewBodyLimit)) }
     }
 

@@ -1,4 +1,4 @@
-/// The metrics of a node: names, units, help texts, buckets. `docs/operating/metrics.md` lists the same.
+/// The metrics of a node: names, units, help texts, buckets. `docs/reference/metrics.md` lists the same.
 public enum MetricCatalog {
     /// Metrics that modules record through swift-metrics.
     public static let recorded: [MetricDefinition] = [
@@ -201,7 +201,7 @@ public enum MetricCatalog {
             refusedSeries, residentMemory, processorSeconds, openFiles, fileLimit, startTime, threads,
         ]
 
-    /// All of them as a table in Markdown, for `docs/operating/metrics.md`.
+    /// All of them as a table in Markdown, for `docs/reference/metrics.md`.
     public static func table() -> String {
         let rows = all.map { "| `\($0.name)` | \($0.kind.rawValue) | \($0.help) |" }
         return (["| metric | type | meaning |", "| --- | --- | --- |"] + rows).joined(separator: "\n") + "\n"

@@ -11,7 +11,7 @@ struct AccountArchive {
     @RouteBuilder var routes: [Route] {
         Route(
             .post, "/users/@me/archive", "Ask for an archive of own data", access: .person, body: .confirmation,
-            response: ["url": .text]
+            response: ["url": .text], notes: "It works once in 10 minutes."
         ) { request in
             try await system.accounts.confirmPassword(of: request, in: request.json())
             let ticket = try await system.tickets.issue(.archive, to: request.caller.userID.description)
@@ -26,7 +26,7 @@ struct AccountArchive {
                 "origin": .accountOrigin, "guild_profiles": .list(.object), "threads": .list(.object),
                 "personal_tokens?": .list(.personalToken),
                 "remotes?": .list(["origin": .text, "authorized_at": .time]),
-            ]
+            ], errors: [50014], notes: "The person who asked for it can download it once."
         ) { request in
             let ticket = try request.text("code")
             let user = try await system.tickets.user(of: ticket, .archive, spending: false)

@@ -22,7 +22,10 @@ struct AccountDeletion: Sendable {
     }
 
     @RouteBuilder var routes: [Route] {
-        Route(.post, "/users/@me/delete", "Delete the own account", access: .person, body: .confirmation) { request in
+        Route(
+            .post, "/users/@me/delete", "Delete the own account", access: .person, body: .confirmation, errors: [40011],
+            notes: "This is final."
+        ) { request in
             try await system.accounts.confirmPassword(of: request, in: request.json())
             try await delete(request.caller.userID)
             return .noContent

@@ -46,19 +46,39 @@ public struct AccountFeature: Feature {
                     "invite?": .string(0, 100), "oidc_ticket?": .text, "home_ticket?": .text,
                     "reason?": .string(1, 1000), "return_token?": .bool,
                 ]),
-            responses: [201: .session, 202: ["pending": .bool]]
+            responses: [201: .session, 202: ["pending": .bool]], errors: [50014, 910_076],
+            notes: """
+                It needs `invite` where registration is by invitation, and `reason` where it is by approval. An
+                applicant gets 202 and no account yet. A ticket from OpenID or a home server replaces `password`.
+                """
         ) { try await register($0) }
         Route(
             .post, "/auth/login", "Log in", access: .anyone, limit: .login,
             body: ["login": .text, "password": .text, "return_token?": .bool],
-            response: .either(.session, .secondFactorNeeded)
+            response: .either(.session, .secondFactorNeeded), errors: [20013, 910_074, 910_075],
+            notes: """
+                A wrong login gets 401. An account with a second factor gets a `ticket`, which is valid for 10 minutes,
+                in place of a session.
+                """
         ) { try await logIn($0) }
         Route(
             .post, "/auth/refresh", "Renew a session", access: .anyone, limit: .refresh,
-            body: ["refresh_token?": .text], response: .session
+            body: ["refresh_token?": .text], response: .session,
+            notes: """
+                It takes the refresh cookie or `refresh_token`. A refusal is 401, or 409 if the token was replaced a
+                moment ago.
+                """
         ) { try await refresh($0) }
-        Route(.post, "/auth/logout", "Log out", access: .person) { try await logOut($0) }
-        Route(.post, "/auth/clear-cache", "Clear the browser's cache", access: .anyone) { try clearCache($0) }
+        Route(.post, "/auth/logout", "Log out", access: .person, notes: "It ends the login, and clears its cookies.") {
+            try await logOut($0)
+        }
+        Route(
+            .post, "/auth/clear-cache", "Clear the browser's cache", access: .anyone,
+            notes: """
+                A page calls it after a logout, for the header `Clear-Site-Data`. Chromium can hold the response for
+                seconds, so do not wait for it.
+                """
+        ) { try clearCache($0) }
         Route(
             .get, "/auth/sessions", "List logins", access: .person,
             response: [
@@ -66,19 +86,26 @@ public struct AccountFeature: Feature {
                     "id": .id, "created_at": .time, "last_used_at": .time, "client_info": .nullable(.text),
                     "address": .nullable(.text), "current": .bool,
                 ])
-            ]
+            ], notes: "It lists the last 100."
         ) { try await sessions($0) }
-        Route(.post, "/auth/sessions/logout", "End logins", access: .person, body: ["session_ids": .list(.id, 1, 100)])
-        { try await endSessions($0) }
+        Route(
+            .post, "/auth/sessions/logout", "End logins", access: .person, body: ["session_ids": .list(.id, 1, 100)],
+            notes: "It answers once every node refuses their tokens and has closed their sessions."
+        ) { try await endSessions($0) }
         Route(
             .get, "/auth/methods", "List the ways to sign in", access: .anyone,
             response: [
                 "registration": .text, "email": .bool, "oidc": .nullable(.text), "passkey_origin": .nullable(.text),
                 "origin": .text, "homes": .bool,
-            ]
+            ],
+            notes: """
+                `oidc` is the provider's name. `homes` says whether accounts of other servers can sign in, and `origin`
+                is this server's name there.
+                """
         ) { _ in methods() }
         Route(
-            .get, "/auth/registration", "Get the registration mode", access: .anyone, response: ["mode": .text]
+            .get, "/auth/registration", "Get the registration mode", access: .anyone, response: ["mode": .text],
+            notes: "The mode is `open`, `invitation`, `approval` or `closed`."
         ) { _ in .json(["mode": .string(gate.mode.rawValue)])
         }
         Route(

@@ -92,6 +92,7 @@ extension APIError {
     }
     static let tooManyRegistrations = APIError(
         status: 403, code: 910_076, message: "Too many registrations are waiting for approval. Try again later.")
+    /// It is not pending.
     static let unknownRegistration = APIError(status: 404, code: 910_077, message: "Unknown Registration")
     static let approvalRequired = APIError.form(
         ["reason"], code: "BASE_TYPE_REQUIRED", message: "This field is required")

@@ -41,5 +41,6 @@ struct Tickets: Sendable {
 }
 
 extension APIError {
+    /// A sign-in also gets it if its cookie is missing, or does not match `state` and `iss`.
     static let badTicket = APIError(status: 400, code: 50014, message: "This link or ticket is used up or has expired.")
 }

@@ -3,7 +3,7 @@ import FluxCore
 extension APIError {
     public static let accountLocked = APIError(
         status: 403, code: 20013, message: "An administrator has locked this account.")
-    /// Not a 5xx: clients repeat those, and the sender's later messages would wait behind this one.
+    /// It is no 5xx, because clients repeat those, and the sender's later messages would wait behind this one.
     static let diskFull = APIError(
         status: 413, code: 910_001, message: "The server has no room for files. Messages without files still work.")
     static let quotaReached = APIError(
@@ -16,7 +16,7 @@ extension APIError {
     static let guildCreationRestricted = APIError(
         status: 403, code: 910_019, message: "You need an administrator's permission to create a guild on this server.")
 
-    /// An administrator's request that is well formed and cannot be carried out.
+    /// An administrator's request is well formed, but cannot be carried out. The message says why.
     package static func notAdministrable(_ reason: String) -> APIError {
         APIError(status: 400, code: 910_006, message: reason)
     }

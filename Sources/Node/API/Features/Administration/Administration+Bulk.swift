@@ -17,7 +17,7 @@ extension Administration {
                     "id": .id, "username": .text, "created_at": .time, "address": .nullable(.text),
                     "invite": .nullable(.text), "locked": .bool, "lock_reason": .nullable(.text),
                 ]), "has_more": .bool,
-            ]
+            ], notes: "It needs at least one of `since`, `address` and `invite`, and returns the newest 10,000."
         ) { request in
             let found = try await AccountOrigins(system.database).people(
                 originFilter(request), limit: Self.bulkLimit.preview + 1)

@@ -18,7 +18,7 @@ extension Administration {
                     "username": .nullable(.text), "channel_id": .id, "message_id": .id, "quarantined": .bool,
                     "created_at": .time,
                 ]),
-            ]
+            ], notes: "It counts the files that meet the conditions, and lists the largest."
         ) { request in
             let filter = try await filter(request)
             let files = try await uploads.list(filter, limit: ListPage(request.query).limit)
@@ -27,7 +27,11 @@ extension Administration {
         }
         admin(
             .delete, "/admin/files", "Delete files", query: .fileFilter,
-            response: ["removed": .integer, "remaining": .nullable(.integer), "cursor": .nullable(.text)]
+            response: ["removed": .integer, "remaining": .nullable(.integer), "cursor": .nullable(.text)],
+            notes: """
+                It needs at least one condition, and removes up to 100 files. Repeat it with the response's `cursor`
+                until that is null. Only the first response and the last have `remaining`.
+                """
         ) { request in
             let filter = try await filter(request)
             guard filter != Uploads.Filter() else { throw APIError.notAdministrable("Give at least one condition.") }
@@ -69,7 +73,10 @@ extension Administration {
             try await uploads.setQuota(quota.value, of: nil)
             return ["quota_bytes": quota.value.map { JSON($0) } ?? .null]
         }
-        admin(.delete, "/admin/channels/{channel}/messages/{message}", "Delete any message", response: .deleted) {
+        admin(
+            .delete, "/admin/channels/{channel}/messages/{message}", "Delete any message", response: .deleted,
+            notes: "This is final."
+        ) {
             ["deleted": .bool(try await expunge($0.id("message"), file: nil, in: $0.id("channel")))]
         }
     }
@@ -90,7 +97,7 @@ extension Administration {
         }
         admin(
             .put, "/admin/quarantine/{file}", "Quarantine a file", segments: ["file": .id],
-            body: ["reason?": .string(0, 512)], response: ["quarantined": .bool]
+            body: ["reason?": .string(0, 512)], response: ["quarantined": .bool], errors: [910_007]
         ) { request in
             var reader = BodyReader(try await request.json())
             let reason = reader.string("reason", length: 0...512).value ?? ""
@@ -104,7 +111,7 @@ extension Administration {
         }
         admin(
             .delete, "/admin/quarantine/{file}", "Release a file", segments: ["file": .id],
-            response: ["quarantined": .bool]
+            response: ["quarantined": .bool], errors: [910_007]
         ) { request in
             guard try await quarantine.release(request.id("file")) else { throw APIError.unknownFile }
             try await adminState.refresh()

@@ -33,7 +33,8 @@ extension Administration {
         }
         admin(
             .patch, "/admin/guilds/{guild}", "Transfer a hosted guild", body: ["owner": .string(1, 100)],
-            response: .hostedGuild
+            response: .hostedGuild,
+            notes: "The audit log shows it under the former owner, with a reason that says who acted."
         ) { request in
             var reader = BodyReader(try await request.json())
             let name = reader.require("owner", reader.string("owner", length: 1...100)) ?? ""
@@ -46,11 +47,18 @@ extension Administration {
         }.needing(.seven)
         admin(
             .delete, "/admin/guilds/{guild}/allowed", "Stop a guild's invites from making accounts",
-            response: .hostedGuild
+            response: .hostedGuild,
+            notes: """
+                A registration with such an invite gets the form error INVITE_NOT_ALLOWED. A guild that an administrator
+                owns cannot be disallowed.
+                """
         ) {
             try await setAllowed(false, $0)
         }.needing(.seven)
-        admin(.delete, "/admin/guilds/{guild}", "Delete a hosted guild", response: .deleted) { request in
+        admin(
+            .delete, "/admin/guilds/{guild}", "Delete a hosted guild", response: .deleted,
+            notes: "The guild is purged at once, also if its owner has deleted it and could still restore it."
+        ) { request in
             // Its owner must not bring back what an administrator has removed.
             if try await !services.purgeDeletedGuild(request.id("guild"), ownedBy: nil, in: system.database) {
                 try await performAsOwner(.delete, body: ["erase": true], request)

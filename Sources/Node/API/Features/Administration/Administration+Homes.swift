@@ -6,12 +6,14 @@ extension Administration {
     @RouteBuilder var homeRoutes: [Route] {
         admin(
             .get, "/admin/homes", "List home servers",
-            response: ["homes": .list(["origin": .text, "accounts": .integer, "dependent_accounts": .integer])]
+            response: ["homes": .list(["origin": .text, "accounts": .integer, "dependent_accounts": .integer])],
+            notes: "It lists up to 1,000. `dependent_accounts` have no password or passkey."
         ) { _ in ["homes": .array(try await Homes(system.database).list())] }
         admin(
             .post, "/admin/homes/rename", "Change a home server's address",
             body: ["from": .string(1, 2048), "to": .string(1, 2048)],
-            response: ["renamed": .integer, "skipped": .list(.text)]
+            response: ["renamed": .integer, "skipped": .list(.text)],
+            notes: "`skipped` has the usernames of the accounts that were left as they were."
         ) { try await renameHome($0) }
     }
 

@@ -9,7 +9,8 @@ extension Administration {
     @RouteBuilder var messageRoutes: [Route] {
         admin(
             .get, "/admin/messages", "Count old messages", query: .oldMessages,
-            response: ["count": .integer, "direct_count": .integer, "exact": .bool, "before": .id]
+            response: ["count": .integer, "direct_count": .integer, "exact": .bool, "before": .id],
+            notes: "It needs `older_than_seconds`, or an id as `before`."
         ) { request in
             let messages = try await oldMessages(request)
             let count = try await messages.count()
@@ -20,7 +21,11 @@ extension Administration {
         }
         admin(
             .delete, "/admin/messages", "Delete old messages", query: .oldMessages,
-            response: ["deleted": .integer, "cursor": .nullable(.text)]
+            response: ["deleted": .integer, "cursor": .nullable(.text)],
+            notes: """
+                It takes the count's conditions and its `before`. Repeat it with the response's `cursor` until that is
+                null.
+                """
         ) { request in
             let messages = try await oldMessages(request)
             let start = try request.query.cursor(of: 2).map { ids -> OldMessages.Place in (ids[0], ids[1]) }

@@ -8,7 +8,7 @@ extension Administration {
         admin(
             .get, "/admin/registrations", "List pending registrations",
             query: ["before?": .id, "limit?": .range(1, 200)],
-            response: ["registrations": .list(.registration), "total": .integer]
+            response: ["registrations": .list(.registration), "total": .integer], notes: "The newest comes first."
         ) { request in
             let page = try ListPage(request.query)
             let found = try await approvals.store.list(before: page.before, limit: page.limit)
@@ -26,18 +26,18 @@ extension Administration {
         admin(
             .get, "/admin/registrations/{registration}", "Get a pending registration",
             segments: ["registration": .text],
-            response: .registration
+            response: .registration, errors: [910_077], notes: "The path takes an id or a username."
         ) { try await registration(of: $0).fields }
         admin(
             .post, "/admin/registrations/{registration}/approve", "Approve a registration",
-            segments: ["registration": .text], response: ["user_id": .id]
+            segments: ["registration": .text], response: ["user_id": .id], errors: [910_077]
         ) { request in
             let id = try await registration(of: request).id
             return ["user_id": JSON(try await approvals.approve(id))]
         }
         admin(
             .delete, "/admin/registrations/{registration}", "Reject a registration", segments: ["registration": .text],
-            response: ["rejected": .integer]
+            response: ["rejected": .integer], errors: [910_077]
         ) { request in
             let id = try await registration(of: request).id
             guard try await approvals.reject(from: id, through: id) == 1 else { throw APIError.unknownRegistration }

@@ -8,7 +8,10 @@ extension Administration {
     static let durations = 1...(3_650 * 86_400)
 
     @RouteBuilder var serverRoutes: [Route] {
-        admin(.get, "/admin/statistics", "Get statistics", response: .map(.integer)) { _ in
+        admin(
+            .get, "/admin/statistics", "Get statistics", response: .map(.integer),
+            notes: "Above a million, the number of messages is an estimate."
+        ) { _ in
             try await ServerOverview(system.database).statistics()
         }
         admin(
@@ -16,7 +19,7 @@ extension Administration {
             response: [
                 "version": .text, "last_backup_at": .nullable(.time),
                 "unreached_media_port": .nullable(["addresses": .text, "at": .time]),
-            ]
+            ], notes: "`version` is that of the answering node."
         ) { _ in
             let begun: JSON = try await lastBackup().map { .string($0.iso8601) } ?? .null
             return [

@@ -24,7 +24,7 @@ extension Administration {
         ) { try await online(ListPage($0.query)) }
         admin(
             .get, "/admin/sponsored", "Count what accounts sponsor", query: ["user_ids": .text],
-            response: ["counts": .sponsoredCounts]
+            response: ["counts": .sponsoredCounts], notes: "Commas separate up to 200 ids."
         ) { request in
             var reader = BodyReader(request.query.userIDs)
             let ids =
@@ -34,7 +34,7 @@ extension Administration {
         }
         admin(
             .post, "/admin/users", "Create an account", body: .all(.newAccount, ["administrator?": .bool]),
-            response: .accountDetails
+            response: .accountDetails, notes: "Without a `password`, the response has a generated one."
         ) { try await create($0.json()) }
         admin(.get, "/admin/users/{user}", "Get an account", segments: ["user": .text], response: .accountDetails) {
             try await details(account($0.text("user")).id)
@@ -44,7 +44,7 @@ extension Administration {
             body: [
                 "administrator?": .bool, "locked?": .bool, "lock_reason?": .string(0, 512),
                 "quota_bytes?": .nullable(.byteCount), "guild_creator?": .bool,
-            ], response: .accountDetails
+            ], response: .accountDetails, errors: [60003]
         ) { try await change(account($0.text("user")), $0) }
         admin(
             .patch, "/admin/users/{user}/profile", "Change an account's profile", segments: ["user": .text],
@@ -56,7 +56,8 @@ extension Administration {
         ) { try await editProfile(of: account($0.text("user")), $0) }
         admin(
             .post, "/admin/users/{user}/password", "Set an account's password", segments: ["user": .text],
-            body: ["password?": .password, "remove_totp?": .bool], response: .accountDetails
+            body: ["password?": .password, "remove_totp?": .bool], response: .accountDetails,
+            notes: "Without a `password`, the response has a generated one."
         ) { try await setPassword(of: account($0.text("user")), $0) }
         admin(
             .post, "/admin/users/{user}/logout", "Log an account out", segments: ["user": .text],

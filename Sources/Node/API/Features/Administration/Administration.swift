@@ -58,7 +58,7 @@ public struct Administration: Feature {
                 "administrator": .bool, "announcement": .standingOrder, "notices": .list(.serverNotice),
                 "can_create_guilds": .bool,
                 "pending_registrations": .integer, "alerts?": .list(.alert),
-            ]
+            ], notes: "Only administrators get `alerts`, the oldest first, and a `pending_registrations` above 0."
         ) { request in
             .json(try await standing(of: request.caller.userID))
         }
@@ -106,13 +106,16 @@ public struct Administration: Feature {
                 queue: try request.query.word("queue") ?? .server, guild: try request.query.snowflake("guild_id"))
             return try await service.list(scope, request)
         }
-        admin(.get, "/admin/reports/{report}", "Get a report", response: .report) { request in
+        admin(.get, "/admin/reports/{report}", "Get a report", response: .report, errors: [910_004]) { request in
             guard let report = try await service.reports.find(request.id("report"), in: .init()) else {
                 throw APIError.unknownReport
             }
             return report
         }
-        admin(.patch, "/admin/reports/{report}", "Handle a report", body: .reportEdit, response: .report) {
+        admin(
+            .patch, "/admin/reports/{report}", "Handle a report", body: .reportEdit, response: .report,
+            errors: [910_004]
+        ) {
             try await service.update(in: .init(), by: $0.json(), $0)
         }
     }
@@ -120,11 +123,12 @@ public struct Administration: Feature {
     /// A route for administrators, which the admin port serves too.
     package func admin(
         _ method: HTTPRequest.Method, _ path: String, _ summary: String, segments: [String: Schema]? = nil,
-        query: Schema? = nil, body: Schema? = nil, response: Schema,
+        query: Schema? = nil, body: Schema? = nil, response: Schema, errors: [Int]? = nil, notes: String? = nil,
         handler: @escaping @Sendable (APIRequest) async throws -> JSON
     ) -> Route {
         Route(
-            method, path, summary, access: .person, segments: segments, query: query, body: body, response: response
+            method, path, summary, access: .person, segments: segments, query: query, body: body, response: response,
+            errors: errors, notes: notes
         ) { request in
             // Only the admin port lets a request without a caller come this far.
             guard request.credential != nil else { return try await respond(request, handler) }

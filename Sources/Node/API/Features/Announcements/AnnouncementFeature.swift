@@ -26,11 +26,20 @@ public struct AnnouncementFeature: Feature {
     public var routes: [Route] {
         Route(
             .post, "/channels/{channel}/followers", "Follow an announcement channel", access: .user,
-            limit: .guildChange, body: ["webhook_channel_id": .id], response: ["channel_id": .id, "webhook_id": .id]
+            limit: .guildChange, body: ["webhook_channel_id": .id], response: ["channel_id": .id, "webhook_id": .id],
+            needs: .readMessageHistory, errors: [30007, 30058, 50024],
+            notes: """
+                It also needs MANAGE_WEBHOOKS in the following channel. If that follows already, the response names its
+                webhook. To unfollow, delete the webhook.
+                """
         ) { try await follow($0) }
         Route(
             .post, "/channels/{channel}/messages/{message}/crosspost", "Publish a message", access: .user,
-            limit: .messageChange, response: .message
+            limit: .messageChange, response: .message, needs: .sendMessages, errors: [40033, 50024, 50068],
+            notes: """
+                Somebody else's message also needs MANAGE_MESSAGES and READ_MESSAGE_HISTORY. The message gets the flag 1
+                (CROSSPOSTED).
+                """
         ) { request in
             try await services.perform(.crosspost(.publish(request.id("message"))), on: request.id("channel"), request)
         }

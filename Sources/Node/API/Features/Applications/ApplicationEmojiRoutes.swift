@@ -10,13 +10,20 @@ struct ApplicationEmojiRoutes {
     let emojis: ApplicationEmojis
 
     @RouteBuilder var routes: [Route] {
-        Route(.get, Self.path, "List an application's emoji", access: .user, response: ["items": .list(.guildEmoji)]) {
+        Route(
+            .get, Self.path, "List an application's emoji", access: .user, response: ["items": .list(.guildEmoji)],
+            notes: "Only the application's owner and its bot may use the routes of its emoji."
+        ) {
             let all = try await emojis.list(of: applications.own($0))
             return .object { $0.list("items", of: all) { $0.write(to: &$1) } }
         }
         Route(
             .post, Self.path, "Create an application's emoji", access: .user, limit: .guildChange,
-            body: ["name": .emojiName, "image": .imageData], responses: [201: .guildEmoji]
+            body: ["name": .emojiName, "image": .imageData], responses: [201: .guildEmoji], errors: [30008],
+            notes: """
+                An application has up to 2,000, with unique names. Only its bot can use them, and it needs no
+                USE_EXTERNAL_EMOJIS.
+                """
         ) { try await create($0) }
         Route(.get, Self.path + "/{emoji}", "Get an application's emoji", access: .user, response: .guildEmoji) {
             try await show($0.id("emoji"), of: applications.own($0))

@@ -26,7 +26,8 @@ public struct ApplicationFeature: Feature {
     public var routes: [Route] {
         Route(
             .post, "/applications", "Create an application", access: .person, limit: .applicationCreate,
-            body: .all(.applicationEdit, ["name": .text]), responses: [201: .application]
+            body: .all(.applicationEdit, ["name": .text]), responses: [201: .application],
+            notes: "This also creates its bot user, which has the same id."
         ) { request in
             let entry = try await applications.create(form(request), ownedBy: request.caller.userID)
             var response = APIResponse.writing { entry.write(to: &$0) }
@@ -58,7 +59,8 @@ public struct ApplicationFeature: Feature {
 
     @RouteBuilder private var ownerRoutes: [Route] {
         Route(
-            .get, "/applications/{application}", "Get an application", access: .user, response: .application
+            .get, "/applications/{application}", "Get an application", access: .user, response: .application,
+            notes: "It is for the owner and the bot."
         ) { request in
             let entry = try await applications.find(ofBot: applications.own(request))
             return APIResponse.writing { entry.write(to: &$0) }
@@ -66,7 +68,10 @@ public struct ApplicationFeature: Feature {
         Route(
             .patch, "/applications/{application}", "Change an application", access: .user, limit: .applicationCreate,
             body: .applicationEdit,
-            response: .application
+            response: .application,
+            notes: """
+                It is for the owner and the bot. Only the owner sets `bot_public`, `redirect_uris` and `public_client`.
+                """
         ) { request in
             if try request.caller.isBot {
                 _ = try await applications.own(request)
@@ -78,13 +83,17 @@ public struct ApplicationFeature: Feature {
         }
         Route(
             .post, "/applications/{application}/secret", "Reset a client secret", access: .person,
-            limit: .applicationCreate, response: ["secret": .text]
+            limit: .applicationCreate, response: ["secret": .text],
+            notes: "Only the owner may. The former secret stops working."
         ) { request in
             let secret = try await applications.newSecret(
                 request.id("application"), for: request.caller.userID, login: request.caller.loginID)
             return .secret(["secret": .string(secret.text)])
         }
-        Route(.delete, "/applications/{application}", "Delete an application", access: .person) { request in
+        Route(
+            .delete, "/applications/{application}", "Delete an application", access: .person,
+            notes: "Only the owner may."
+        ) { request in
             try await applications.delete(request.id("application"), for: request.caller.userID)
             return .noContent
         }
@@ -117,7 +126,8 @@ public struct ApplicationFeature: Feature {
         }
         Route(
             .patch, "/applications/{application}/bot", "Change a bot", access: .person,
-            body: ["username?": .string(2, 32), "avatar?": .imageData], response: .user
+            body: ["username?": .string(2, 32), "avatar?": .imageData], response: .user,
+            notes: "Only the application's owner may."
         ) { request in
             let body = try await services.body(of: request, pictures: ["avatar"])
             let bot = try await applications.updateBot(

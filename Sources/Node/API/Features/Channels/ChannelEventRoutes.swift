@@ -11,7 +11,8 @@ struct ChannelEventRoutes {
     @RouteBuilder var routes: [Route] {
         Route(
             .get, "/channels/{channel}/events", "List a channel's events", access: .user,
-            query: ["after_seq": .integer, "epoch?": .integer, "limit?": .range(1, 500)], response: .eventPage
+            query: ["after_seq": .integer, "epoch?": .integer, "limit?": .range(1, 500)], response: .eventPage,
+            needs: .readMessageHistory, notes: "It returns the channel's log after `after_seq`, the oldest event first."
         ) { try await one($0) }
         Route(
             .post, "/channels/events", "List events of several channels", access: .user,
@@ -19,7 +20,8 @@ struct ChannelEventRoutes {
                 "channels": .list(
                     ["id": .id, "after_seq": .integer, "epoch?": .integer, "or_newest?": .range(1, 100)], 1, 100)
             ],
-            response: ["channels": .list(.all(["id": .id], .either(.eventPage, ["error": .error])))]
+            response: ["channels": .list(.all(["id": .id], .either(.eventPage, ["error": .error])))],
+            needs: .readMessageHistory, notes: "A channel that is listed twice is answered once."
         ) { try await many($0) }
     }
 

@@ -8,7 +8,11 @@ struct DirectMessageRoutes {
     @RouteBuilder var routes: [Route] {
         Route(
             .get, "/users/@me/channels", "List direct conversations", access: .person,
-            query: ["after?": .id, "limit?": .range(1, 1000)], response: .list(.channel)
+            query: ["after?": .id, "limit?": .range(1, 1000)], response: .list(.channel),
+            notes: """
+                It lists the 1,000 most recently active, by ascending id. Any other gets CHANNEL_CREATE with its next
+                message. Flux's own `limit` and `after` page through all.
+                """
         ) { request in
             let after = try request.query.snowflake("after")
             let limit = try request.query.integer("limit", in: 1...1000)
@@ -18,14 +22,17 @@ struct DirectMessageRoutes {
         }
         Route(
             .post, "/users/@me/channels", "Open a direct conversation", access: .user,
-            body: .either(["recipient_id": .id], ["recipients": .list(.id, 1, 9)]), response: .channel
+            body: .either(["recipient_id": .id], ["recipients": .list(.id, 1, 9)]), response: .channel,
+            errors: [50007, 50033],
+            notes: "Two people always get the same DM. Two or more `recipients`, who must be friends, make a group."
         ) { request in
             try await services.perform(.openDirectMessage, request, body: request.json())
         }
         Route(
             .put, "/channels/{channel}/recipients/{user}", "Add a recipient, or accept a message request",
             access: .person, limit: .guildChange,
-            body: ["consent_status?": .choice(2), "show_history?": .bool]
+            body: ["consent_status?": .choice(2), "show_history?": .bool], errors: [30004, 50033],
+            notes: "Any recipient of a group may add a friend. In a DM, the user `@me` accepts the request."
         ) { request in
             if try await isOwnSideOfPair(request) {
                 return try await services.perform(
@@ -46,7 +53,11 @@ struct DirectMessageRoutes {
         }
         Route(
             .delete, "/channels/{channel}/recipients/{user}", "Remove a recipient, or ignore a message request",
-            access: .person, limit: .guildChange
+            access: .person, limit: .guildChange,
+            notes: """
+                A group's owner removes others, and anybody may remove themselves. In a DM, the user `@me` closes the
+                request, until its next message.
+                """
         ) { request in
             if try await isOwnSideOfPair(request) {
                 _ = try await services.userReply(.closeDirectMessage(request.id("channel")), request)

@@ -22,7 +22,8 @@ package struct FileAccess: Sendable {
         Route(
             .post, "/attachments/refresh-urls", "Refresh attachment URLs", access: .user,
             body: ["attachment_urls": .list(.text, 1, 50)],
-            response: ["refreshed_urls": .list(["original": .text, "refreshed": .text])]
+            response: ["refreshed_urls": .list(["original": .text, "refreshed": .text])],
+            notes: "A URL has up to 4,096 bytes. One whose file the caller may not read comes back unchanged."
         ) { try await refresh($0) }.needing(.seven)
     }
 

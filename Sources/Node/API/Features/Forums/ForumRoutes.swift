@@ -16,7 +16,8 @@ public struct ForumRoutes: Sendable {
     @RouteBuilder var routes: [Route] {
         Route(
             .get, "/channels/{channel}/threads/search", "List and search posts", access: .user, query: .postQuery,
-            response: .postList
+            response: .postList, needs: .readMessageHistory, errors: [50024],
+            notes: "It serves only forums. With `name`, it counts against `rate_limits.search`."
         ) { request in
             var query = try await readableForum(request)
             try query.read(request.query, of: request.caller.userID)
@@ -32,7 +33,12 @@ public struct ForumRoutes: Sendable {
         }
         Route(
             .get, "/channels/{channel}/threads/similar", "List posts with a similar title", access: .user,
-            limit: .search, query: ["name": .string(0, 100)], response: .postList
+            limit: .search, query: ["name": .string(0, 100)], response: .postList, needs: .readMessageHistory,
+            errors: [50024],
+            notes: """
+                It returns up to 5 posts whose titles have two, or half, of the first 8 keywords of `name`. Rare words
+                weigh most.
+                """
         ) { request in
             let (query, title) = (try await readableForum(request), try request.query.postTitle())
             let coverage = try await catchUp(query)
@@ -40,11 +46,15 @@ public struct ForumRoutes: Sendable {
         }
         Route(
             .put, "/channels/{channel}/answer", "Mark a post's answer", access: .user, limit: .guildChange,
-            body: ["message_id": .id], response: .channel
+            body: ["message_id": .id], response: .channel, errors: [10008, 160_005],
+            notes: """
+                It is for the post's author, and for holders of MANAGE_THREADS. Deleting that reply removes the mark.
+                """
         ) { try await markAnswer($0) }
         Route(
             .delete, "/channels/{channel}/answer", "Unmark a post's answer", access: .user, limit: .guildChange,
-            response: .channel
+            response: .channel, errors: [160_005],
+            notes: "It is for the post's author, and for holders of MANAGE_THREADS."
         ) { try await perform(.setAnswer, nil, $0) }
     }
 

@@ -20,13 +20,18 @@ public struct GIFFeature: Feature {
 
     public var routes: [Route] {
         Route(
-            .get, "/gifs/provider", "Get the GIF provider", access: .person, response: ["name": .nullable(.text)]
+            .get, "/gifs/provider", "Get the GIF provider", access: .person, response: ["name": .nullable(.text)],
+            notes: "`name` is null if the server has none."
         ) { _ in
             .json(["name": provider == nil ? .null : .string(KlipyClient.name)])
         }
         Route(
             .get, "/gifs/search", "Search the GIF provider", access: .person, limit: .search, query: .gifQuery,
-            response: .gifPage
+            response: .gifPage,
+            notes: """
+                Without `q`, it returns the trending GIFs. The result is empty without a provider, and 502 if that
+                fails.
+                """
         ) { request in
             let query = try GIFPage.Query(request.query)
             let page = try await provider?.search(query) ?? GIFPage()
@@ -34,7 +39,11 @@ public struct GIFFeature: Feature {
         }
         Route(
             .get, "/guilds/{guild}/gifs", "List a guild's GIFs", access: .person, limit: .search, query: .guildGIFQuery,
-            response: .gifPage
+            response: .gifPage,
+            notes: """
+                It lists the `.gif` attachments whose names have every word of `q`, the newest first, from the channels
+                whose history the caller may read.
+                """
         ) { request in
             // An upload needs no proxy, also when another node has named it by its own origin.
             .json(try await uploaded(in: request.id("guild"), request).json { $0 })

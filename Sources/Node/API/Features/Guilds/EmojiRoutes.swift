@@ -14,17 +14,21 @@ struct EmojiRoutes {
         }
         Route(
             .post, "/guilds/{guild}/emojis", "Create an emoji", access: .user, limit: .guildChange,
-            body: ["name": .emojiName, "image": .imageData, "roles?": .emojiRoles], responses: [201: .guildEmoji]
+            body: ["name": .emojiName, "image": .imageData, "roles?": .emojiRoles], responses: [201: .guildEmoji],
+            errors: [30008],
+            notes: "It needs CREATE_GUILD_EXPRESSIONS or MANAGE_GUILD_EXPRESSIONS. The image has at most 256 KiB."
         ) { try await create($0) }
         Route(
             .patch, "/guilds/{guild}/emojis/{emoji}", "Rename an emoji", access: .user, limit: .guildChange,
-            body: ["name?": .emojiName, "roles?": .emojiRoles], response: .guildEmoji
+            body: ["name?": .emojiName, "roles?": .emojiRoles], response: .guildEmoji,
+            notes: "It needs MANAGE_GUILD_EXPRESSIONS, or CREATE_GUILD_EXPRESSIONS for one's own."
         ) { request in
             try await services.perform(
                 .updateEmoji(request.id("emoji")), on: request.id("guild"), request, body: request.json())
         }
         Route(
-            .delete, "/guilds/{guild}/emojis/{emoji}", "Delete an emoji", access: .user, limit: .guildChange
+            .delete, "/guilds/{guild}/emojis/{emoji}", "Delete an emoji", access: .user, limit: .guildChange,
+            notes: "It needs MANAGE_GUILD_EXPRESSIONS, or CREATE_GUILD_EXPRESSIONS for one's own."
         ) { request in
             let id = try request.id("emoji")
             let response = try await services.perform(.deleteEmoji(id), on: request.id("guild"), request)

@@ -28,7 +28,12 @@ public struct GuildFeature: Feature {
                 [
                     "name": .string(1, 100), "icon?": .imageData, "roles?": .list(.roleEdit, 0, 250),
                     "channels?": .list(.newChannel, 0, 500),
-                ]), responses: [201: .guild]
+                ]), responses: [201: .guild], errors: [30001, 910_019],
+            notes: """
+                The first of `roles` is `@everyone`. The ids of `roles` and `channels` are any numbers, to which the
+                other fields refer. List a category before its channels. Without `channels`, the guild gets the text
+                channel `general`.
+                """
         ) { request in
             let body = try await services.body(of: request, pictures: ["icon"])
             try Self.refuseUncheckedLevels(in: body, of: request.caller)
@@ -40,7 +45,10 @@ public struct GuildFeature: Feature {
             let withCounts = try request.query.flag("with_counts") ?? false
             return try await services.perform(.get(withCounts: withCounts), on: request.id("guild"), request)
         }
-        Route(.get, "/guilds/{guild}/preview", "Get a guild's preview", access: .user, response: .guildPreview) {
+        Route(
+            .get, "/guilds/{guild}/preview", "Get a guild's preview", access: .user, response: .guildPreview,
+            notes: "It is for members, and for anybody if the guild has the feature DISCOVERABLE. Others get 10004."
+        ) {
             try await services.perform(.preview, on: $0.id("guild"), $0)
         }
         Route(
@@ -50,7 +58,7 @@ public struct GuildFeature: Feature {
                 [
                     "name?": .string(1, 100), "icon?": .imageData, "banner?": .imageData, "splash?": .imageData,
                     "owner_id?": .id, "features?": .list(.text, 0, 64),
-                ]), response: .guild
+                ]), response: .guild, needs: .manageGuild, notes: "Only the owner sets `owner_id`."
         ) { request in
             let body = try await services.body(of: request, pictures: ["icon", "banner", "splash"])
             let caller = try request.caller
@@ -60,19 +68,26 @@ public struct GuildFeature: Feature {
             }
             return try await services.perform(.update, on: request.id("guild"), request, body: body)
         }
-        Route(.delete, "/guilds/{guild}", "Delete a guild", access: .user, limit: .guildChange) {
+        Route(
+            .delete, "/guilds/{guild}", "Delete a guild", access: .user, limit: .guildChange,
+            notes: "Only the owner may. A browser's login must send `password`. The guild stays restorable."
+        ) {
             try await delete($0)
         }
         Route(
             .post, "/guilds/{guild}/delete", "Delete a guild by POST", access: .user, limit: .guildChange,
-            body: .confirmation
+            body: .confirmation, notes: "It does the same as DELETE, for clients that cannot send a body with that."
         ) { try await delete($0) }
-        Route(.get, "/guilds/{guild}/integrations", "List integrations", access: .user, response: .list(.integration)) {
+        Route(
+            .get, "/guilds/{guild}/integrations", "List integrations", access: .user, response: .list(.integration),
+            needs: .manageGuild, notes: "It lists the first 50 bots, each under its own id, without `user`."
+        ) {
             try await services.perform(.listIntegrations, on: $0.id("guild"), $0)
         }
         Route(
             .delete, "/guilds/{guild}/integrations/{integration}", "Remove an integration", access: .user,
-            limit: .guildChange
+            limit: .guildChange, needs: .manageGuild, errors: [10005],
+            notes: "It kicks the bot, whatever its roles, and deletes its webhooks."
         ) { request in
             try await services.perform(.deleteIntegration(request.id("integration")), on: request.id("guild"), request)
         }

@@ -19,13 +19,19 @@ struct CountRoutes: Sendable {
         Route(
             .post, "/auth/home/counts", "Read counts for a home server", access: .anyone,
             body: ["tokens": TokenRequests.tokens],
-            response: ["counts": .list(.either(Self.summary, .choice("refused", "unknown", "unavailable")))]
+            response: ["counts": .list(.either(Self.summary, .choice("refused", "unknown", "unavailable")))],
+            notes: """
+                The counts are in the order of `tokens`. `unknown` stands for a token that has ended, and `unavailable`
+                for a person whose guild has failed or whose turn has not come within 4 s. The home asks for those
+                again.
+                """
         ) { request in
             try await requests.answer(request) { hashes, _ in ["counts": .array(try await counts(of: hashes))] }
         }
         Route(
             .post, "/auth/home/revoke", "End a home server's token", access: .anyone, limit: .refresh,
-            body: ["token": .text]
+            body: ["token": .text],
+            notes: "An unknown token gets 204 too. The token of an incomplete sign-in also ends the former one."
         ) { request in
             let token = try FormReader.only("token", of: await request.json(limit: 16 << 10))
             try await homes.tokens.revoke(Digest.sha256(token.utf8))
@@ -33,7 +39,10 @@ struct CountRoutes: Sendable {
         }
         Route(
             .patch, "/users/@me/home", "Share counts with the home server", access: .person,
-            body: ["shares_counts": .bool]
+            body: ["shares_counts": .bool],
+            notes: """
+                While `shares_counts` is false, the home's token reads nothing. An account without a home gets 404.
+                """
         ) { request in
             var body = BodyReader(try await request.json())
             let isShared = body.require("shares_counts", body.bool("shares_counts")) ?? false

@@ -28,7 +28,12 @@ public struct HomeSignIn: Sendable {
     @RouteBuilder var routes: [Route] {
         Route(
             .post, "/auth/home/start", "Start a sign-in with a home server", access: .anyone, limit: .login,
-            body: ["home": .string(1, 2048)], response: ["url": .text, "home": .text]
+            body: ["home": .string(1, 2048)], response: ["url": .text, "home": .text], errors: [910_120, 910_121],
+            notes: """
+                `home` is a host name, `name@host`, or an address that leads to the home. Anything else gets the form
+                error HOME_INVALID, and a server that goes by another name HOME_MISNAMED. A cookie ties the flow to the
+                browser for 10 minutes.
+                """
         ) { request in
             try system.refuseForeignOrigin(request)
             return start(HomeFlow(to: try await findHome(in: request.json(limit: 16 << 10)), .signIn))
@@ -38,14 +43,23 @@ public struct HomeSignIn: Sendable {
             body: ["code": .text, "state": .text, "iss": .text, "return_token?": .bool],
             response: .either(
                 .session, .secondFactorNeeded, ["home_ticket": .text, "username": .text, "name": .text],
-                ["linked": .bool], ["confirmed": .bool])
+                ["linked": .bool], ["confirmed": .bool]), errors: [50014, 60003, 910_120, 910_121, 910_126],
+            notes: """
+                A new person gets a `home_ticket` for registering, which copies their avatar once. Another account's
+                identity gets 409.
+                """
         ) { request in
             try system.refuseForeignOrigin(request)
             return try await finish(request)
         }
         Route(
             .post, "/users/@me/home/link", "Link a home server", access: .person,
-            body: .all(.confirmation, ["home": .string(1, 2048)]), response: ["url": .text, "home": .text]
+            body: .all(.confirmation, ["home": .string(1, 2048)]), response: ["url": .text, "home": .text],
+            errors: [910_120, 910_121],
+            notes: """
+                It begins a visit to the home, like a sign-in. Another home, or another account there, replaces the
+                former one and ends the other logins.
+                """
         ) { request in
             let body = try await request.json()
             try await system.accounts.confirmPassword(of: request, in: body)
@@ -58,7 +72,8 @@ public struct HomeSignIn: Sendable {
         Route(
             .post, "/users/@me/home/confirm", "Confirm the login through the home server", access: .person,
             limit: .login,
-            response: ["url": .text, "home": .text]
+            response: ["url": .text, "home": .text], errors: [910_120, 910_121],
+            notes: "It begins a visit to the home, like a sign-in. The login is then confirmed for ten minutes."
         ) { request in
             let caller = try request.caller
             guard let origin = try await tokens.home(of: caller.userID)?.origin else { throw APIError.noHome }
@@ -67,7 +82,10 @@ public struct HomeSignIn: Sendable {
                 .confirmHome, to: caller.userID.description, detail: caller.loginID?.description)
             return start(HomeFlow(to: home, .confirm(ticket: ticket)))
         }
-        Route(.post, "/users/@me/home/unlink", "Unlink the home server", access: .person, body: .confirmation) {
+        Route(
+            .post, "/users/@me/home/unlink", "Unlink the home server", access: .person, body: .confirmation,
+            notes: "The home's token and the account's other logins end. An account without a password gets 409."
+        ) {
             try await system.unlink(home: true, $0)
             await services.announceRemotes(to: try $0.caller.userID)
             return .noContent

@@ -16,9 +16,19 @@ struct RecoveryRoutes: Sendable {
                     "origin": .text, "user_id": .id, "only_login": .bool,
                     "recovery": .nullable(["ready_at": .time, "current": .bool]),
                 ])
-            ]
+            ],
+            notes: """
+                `only_login` says that the account has no other way in, and `recovery.current` that this login is the
+                one that waits.
+                """
         ) { .secret(["home": try await home(of: $0.caller)]) }
-        Route(.put, "/users/@me/home/recovery", "Begin the wait for a password", access: .person, limit: .login) {
+        Route(
+            .put, "/users/@me/home/recovery", "Begin the wait for a password", access: .person, limit: .login,
+            notes: """
+                This login waits for seven days, in place of any other, and is then confirmed for seven more. It gets
+                409 if the account has a password, or while the home answers.
+                """
+        ) {
             request in
             let caller = try request.caller
             let methods = try await system.methods.summary(of: caller.userID)
@@ -33,7 +43,8 @@ struct RecoveryRoutes: Sendable {
             return try await setRecovering(caller.loginID, by: caller)
         }
         Route(
-            .delete, "/users/@me/home/recovery", "Cancel the wait for a password", access: .person, limit: .guildChange
+            .delete, "/users/@me/home/recovery", "Cancel the wait for a password", access: .person, limit: .guildChange,
+            notes: "Any login of the account may. All hear of a wait through USER_REMOTES_UPDATE."
         ) {
             try await setRecovering(nil, by: $0.caller)
         }

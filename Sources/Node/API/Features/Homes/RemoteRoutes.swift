@@ -30,7 +30,11 @@ struct RemoteRoutes: Sendable {
     @RouteBuilder var routes: [Route] {
         Route(
             .get, "/oauth2/remote/authorize", "Describe a sign-in to another server", access: .person, query: Self.link,
-            response: ["origin": .text, "authorized": .bool, "counts": .bool]
+            response: ["origin": .text, "authorized": .bool, "counts": .bool],
+            notes: """
+                `authorized` says that the person has consented before, and `counts` what they chose then. A wrong link
+                gets 50035, never a redirect.
+                """
         ) { request in
             let origin = try read(request).origin
             let consent = try await remotes.consent(of: request.caller.userID, to: origin)
@@ -40,7 +44,11 @@ struct RemoteRoutes: Sendable {
         }
         Route(
             .post, "/oauth2/remote/authorize", "Sign in to another server", access: .person, limit: .guildChange,
-            query: Self.link, body: ["authorize": .bool, "counts?": .bool], response: ["location": .text]
+            query: Self.link, body: ["authorize": .bool, "counts?": .bool], response: ["location": .text],
+            errors: [910_122, 910_125],
+            notes: """
+                It returns where the browser goes next. Unless `counts` is true, the home forgets any earlier token.
+                """
         ) { .secret(["location": .string(try await answer($0))]) }
         // Without a rate limit, because anybody can make a remote try wrong codes, and would then shut its people out.
         Route(
@@ -52,13 +60,20 @@ struct RemoteRoutes: Sendable {
             response: [
                 "id": .id, "username": .text, "global_name": .nullable(.text), "avatar": .nullable(.text),
                 "counts": .bool, "counts_proof": .nullable(.text), "logout": .bool,
-            ]
+            ], errors: [50014], notes: "The remote calls it. `logout` says that the home has stored `login_token`."
         ) { try await redeem($0) }
         Route(
             .get, "/users/@me/remotes", "List other servers", access: .person, query: ["refresh?": .bool],
-            response: ["home": .nullable(["origin": .text, "shares_counts": .bool]), "remotes": .list(Self.remote)]
+            response: ["home": .nullable(["origin": .text, "shares_counts": .bool]), "remotes": .list(Self.remote)],
+            notes: """
+                It returns what the home knows, without waiting. `refresh=true` makes it ask the reachable remotes soon,
+                at most every 5 s.
+                """
         ) { try await list($0) }
-        Route(.delete, "/users/@me/remotes/{remote}", "Remove another server", access: .person) { try await remove($0) }
+        Route(
+            .delete, "/users/@me/remotes/{remote}", "Remove another server", access: .person,
+            notes: "It withdraws the consent, and both servers forget the token. The account on the remote stays."
+        ) { try await remove($0) }
     }
 
     private func read(_ request: APIRequest) throws(APIError) -> RemoteRequest {

@@ -15,7 +15,8 @@ struct VisitorRoutes: Sendable {
         Route(
             .post, "/oauth2/remote/unread", "Read mentions and rings for another server", access: .anyone,
             body: ["tokens": TokenRequests.tokens, "mentions?": .bool],
-            response: ["unread": .list(.nullable(["ringing": .bool, "mentions?": .integer]))]
+            response: ["unread": .list(.nullable(["ringing": .bool, "mentions?": .integer]))],
+            notes: "Each token is a `login_token`. An entry is null if its login has ended, or nothing is shared."
         ) { request in
             try await requests.answer(request, flag: "mentions") {
                 ["unread": .array(try await unread(of: $0, withMentions: $1))]

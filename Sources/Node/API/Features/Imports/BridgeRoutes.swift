@@ -10,14 +10,23 @@ struct BridgeRoutes: Sendable {
     let imports: ImportServices
 
     @RouteBuilder var routes: [Route] {
-        Route(.get, "/guilds/{guild}/bridge", "Get the bridge", access: .person, response: .bridge) {
+        Route(
+            .get, "/guilds/{guild}/bridge", "Get the bridge", access: .person, response: .bridge, needs: .administrator
+        ) {
             try await show(imports.guild(of: $0, needing: .administrator))
         }
         Route(
             .put, "/guilds/{guild}/bridge", "Start or change the bridge", access: .person, limit: .guildChange,
-            body: ["token?": .string(1, 1_024), "channel_ids": .list(.id, 1, Self.channelLimit)], response: .bridge
+            body: ["token?": .string(1, 1_024), "channel_ids": .list(.id, 1, Self.channelLimit)], response: .bridge,
+            notes: """
+                It is for the guild's owner, who must be an administrator of the server. A running bridge needs no
+                `token`. It sends GUILD_UPDATE.
+                """
         ) { try await put($0) }
-        Route(.delete, "/guilds/{guild}/bridge", "End the bridge", access: .person, limit: .guildChange) { request in
+        Route(
+            .delete, "/guilds/{guild}/bridge", "End the bridge", access: .person, limit: .guildChange,
+            needs: .administrator, notes: "It sends GUILD_UPDATE."
+        ) { request in
             let guild = try await imports.guild(of: request, needing: .administrator)
             let bridges = Bridges(of: guild, in: imports.database)
             guard let bridge = try await bridges.load() else { return .noContent }

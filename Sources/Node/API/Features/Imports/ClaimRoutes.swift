@@ -12,15 +12,18 @@ struct ClaimRoutes: Sendable {
         Route(
             .get, "/guilds/{guild}/imported-authors", "List unclaimed imported authors", access: .person,
             query: ["query?": .string(0, 100), "limit?": .range(1, 100), "claimed?": .bool],
-            response: .list(.all(.importedAuthor, ["claimed_by?": .user, "proven?": .bool, "can_undo?": .bool]))
+            response: .list(.all(.importedAuthor, ["claimed_by?": .user, "proven?": .bool, "can_undo?": .bool])),
+            notes: "With `claimed=true`, which needs ADMINISTRATOR, it lists the claimed ones, the newest first."
         ) { try await listAuthors($0) }
         Route(
             .get, "/guilds/{guild}/author-claims", "List claims", access: .person,
-            response: .list(["author": .importedAuthor, "user": .user])
+            response: .list(["author": .importedAuthor, "user": .user]),
+            notes: "It lists the caller's pending claim, or up to 1,000 for a holder of ADMINISTRATOR."
         ) { try await listClaims($0) }
         Route(
             .put, "/guilds/{guild}/imported-authors/{author}/claims/{user}", "Claim an imported author",
-            access: .person, limit: .guildChange, segments: ["user": .idOrMe]
+            access: .person, limit: .guildChange, segments: ["user": .idOrMe],
+            notes: "It replaces the caller's pending claim."
         ) { request in
             let (authors, claimant) = (try await authors(for: request), try request.userID())
             guard try claimant == request.caller.userID else { throw APIError.missingPermissions }
@@ -29,7 +32,7 @@ struct ClaimRoutes: Sendable {
         }
         Route(
             .delete, "/guilds/{guild}/imported-authors/{author}/claims/{user}", "Drop a claim", access: .person,
-            limit: .guildChange, segments: ["user": .idOrMe]
+            limit: .guildChange, segments: ["user": .idOrMe], notes: "Somebody else's claim needs ADMINISTRATOR."
         ) { request in
             let claimant = try request.userID()
             try await authors(for: request, needing: claimant == request.caller.userID ? [] : .administrator)
@@ -38,7 +41,8 @@ struct ClaimRoutes: Sendable {
         }
         Route(
             .post, "/guilds/{guild}/imported-authors/{author}/claims/{user}/confirm", "Confirm a claim",
-            access: .person, limit: .guildChange, segments: ["user": .idOrMe]
+            access: .person, limit: .guildChange, segments: ["user": .idOrMe], needs: .administrator, errors: [910_045],
+            notes: "The messages follow in the background."
         ) { request in
             let guild = try await imports.guild(of: request, needing: .administrator)
             guard
@@ -51,11 +55,12 @@ struct ClaimRoutes: Sendable {
             .post, "/guilds/{guild}/author-claims/confirm", "Confirm several claims", access: .person,
             limit: .guildChange,
             body: ["claims": .list(["author_id": .id, "user_id": .id], 1, Self.bulkLimit)],
-            response: ["confirmed": .list(.id), "failed": .list(.id)]
+            response: ["confirmed": .list(.id), "failed": .list(.id)], needs: .administrator,
+            notes: "It returns the authors' ids."
         ) { try await confirmSeveral($0) }
         Route(
             .delete, "/guilds/{guild}/imported-authors/{author}/claim", "Undo a claim", access: .person,
-            limit: .guildChange
+            limit: .guildChange, needs: .administrator, errors: [910_041]
         ) { try await undo($0) }
     }
 

@@ -10,7 +10,10 @@ struct MoveRoutes: Sendable {
     @RouteBuilder var routes: [Route] {
         Route(
             .post, "/moves/preview", "Preview a move", access: .person, limit: .guildChange,
-            body: ["token": .string(1, 1_024), "guild_id?": .id], response: .movePreview
+            body: ["token": .string(1, 1_024), "guild_id?": .id], response: .movePreview,
+            notes: """
+                It is for the server's administrators. `guild` is filled if it was named, or is the bot's only one.
+                """
         ) { request in
             let (preview, _, _) = try await preview(request)
             var found = JSON.null
@@ -31,14 +34,22 @@ struct MoveRoutes: Sendable {
         }
         Route(
             .post, "/moves", "Start a move", access: .person, limit: .guildChange,
-            body: ["token": .string(1, 1_024), "guild_id": .id, "reactions?": .bool], responses: [201: .move]
+            body: ["token": .string(1, 1_024), "guild_id": .id, "reactions?": .bool], responses: [201: .move],
+            errors: [910_044],
+            notes: "It is for the server's administrators. If the guild is here already, they must also own it."
         ) { try await start($0) }
-        Route(.get, "/moves", "List the own moves", access: .person, response: .list(.move)) { request in
+        Route(
+            .get, "/moves", "List the own moves", access: .person, response: .list(.move),
+            notes: """
+                Poll it for progress, because no event reports that. It leaves out guilds that now have another owner.
+                """
+        ) { request in
             .json(.array(try await moves.list(of: request.caller.userID).map(\.json)))
         }
         Route(
             .post, "/moves/{guild}/check", "Check a move again", access: .person, limit: .guildChange,
-            responses: [202: .move]
+            responses: [202: .move], errors: [910_044],
+            notes: "It needs no token, and also works for a move that was dismissed or made by `flux import`."
         ) { try await check($0) }
         Route(.delete, "/moves/{guild}", "Cancel or dismiss a move", access: .person) { request in
             guard try await moves.cancel(request.id("guild"), of: request.caller.userID) else {

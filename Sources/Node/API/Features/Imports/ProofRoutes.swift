@@ -10,16 +10,26 @@ struct ProofRoutes: Sendable {
     let imports: ImportServices
 
     @RouteBuilder var routes: [Route] {
-        Route(.get, "/guilds/{guild}/import", "Get the state of an import", access: .person, response: .importState) {
+        Route(
+            .get, "/guilds/{guild}/import", "Get the state of an import", access: .person, response: .importState,
+            notes: """
+                `closed_channel_ids` and `blank_role_ids` list the channels and roles whose permissions were not in the
+                export. They are empty without ADMINISTRATOR.
+                """
+        ) {
             try await state($0)
         }
         Route(
             .patch, "/guilds/{guild}/import", "Change the state of an import", access: .person, limit: .guildChange,
-            body: ["reviewed?": .bool, "client_id?": .nullable(.id)], response: .importState
+            body: ["reviewed?": .bool, "client_id?": .nullable(.id)], response: .importState, needs: .administrator,
+            notes: """
+                `reviewed` empties the two lists of the state, and `client_id` sets the Discord application for proofs.
+                """
         ) { try await change($0) }
         Route(
             .get, "/guilds/{guild}/proof", "Get a guild's sign-in by Discord", access: .anyone,
-            response: ["guild": .movedGuild, "sign_in_url": .text]
+            response: ["guild": .movedGuild, "sign_in_url": .text],
+            notes: "The client adds `state` to the URL. A guild without a Discord application gets 404."
         ) { request in
             let guild = try request.id("guild")
             return .json([
@@ -28,11 +38,12 @@ struct ProofRoutes: Sendable {
         }
         Route(
             .post, "/guilds/{guild}/proof", "Prove a Discord account", access: .anyone, limit: .login,
-            body: ["access_token": .string(1, 256)], response: ["code": .text]
+            body: ["access_token": .string(1, 256)], response: ["code": .text], errors: [910_042],
+            notes: "It takes the token of Discord's implicit grant, and refuses that of another application."
         ) { try await prove($0) }
         Route(
             .get, "/proofs/{code}", "Get a proof", access: .anyone, segments: ["code": .text],
-            response: ["guild": .movedGuild, "author": .importedAuthor]
+            response: ["guild": .movedGuild, "author": .importedAuthor], errors: [910_043]
         ) { request in
             let (guild, id) = try await proof(request)
             guard let author = try await ImportedAuthors(of: guild, in: imports.database).find(id) else {
@@ -42,7 +53,8 @@ struct ProofRoutes: Sendable {
         }
         Route(
             .post, "/proofs/{code}", "Use a proof", access: .person, limit: .guildChange, segments: ["code": .text],
-            response: ["guild_id": .id]
+            response: ["guild_id": .id], errors: [40007, 910_040, 910_042, 910_043, 910_045, 910_046],
+            notes: "The caller joins the guild and claims the author. A banned caller uses up the claim."
         ) { request in
             let (guild, author) = try await proof(request)
             guard try await imports.confirm(author, by: request.caller.userID, in: guild, isProven: true, request)

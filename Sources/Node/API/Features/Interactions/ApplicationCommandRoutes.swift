@@ -13,14 +13,15 @@ struct ApplicationCommandRoutes: Sendable {
             ("guild", "/applications/{application}/guilds/{guild}/commands"),
         ] {
             Route(
-                .get, path, "List \(scope) commands", access: .user, scope: .updateCommands, response: .list(.command)
+                .get, path, "List \(scope) commands", access: .user, scope: .updateCommands, response: .list(.command),
+                notes: "Only the application's owner and its bot may use the routes of its commands."
             ) { request in
                 .json(JSON.array(try await list(request).map(\.json)))
             }
             Route(
                 .put, path, "Replace \(scope) commands", access: .user, scope: .updateCommands,
                 body: .list(.newCommand),
-                response: .list(.command)
+                response: .list(.command), errors: [30032]
             ) { request in
                 let entries = try CommandDefinition.list(await request.json()).map {
                     (definition: $0, fresh: try services.owners.mintID())
@@ -29,7 +30,8 @@ struct ApplicationCommandRoutes: Sendable {
             }
             Route(
                 .post, path, "Create a \(scope) command", access: .user, scope: .updateCommands, body: .newCommand,
-                responses: [200: .command, 201: .command]
+                responses: [200: .command, 201: .command], errors: [30032],
+                notes: "It replaces a command of the same type and name, which keeps its id."
             ) { request in
                 let fresh = try services.owners.mintID()
                 let command = try await apply(.put(CommandDefinition(body: request.json()), fresh: fresh), request).last

@@ -11,7 +11,7 @@ struct CommandAccessRoutes: Sendable {
     @RouteBuilder var routes: [Route] {
         Route(
             .get, "/guilds/{guild}/application-command-index", "List commands offered in a guild", access: .person,
-            response: .commandIndex
+            response: .commandIndex, notes: "It lists all of them, whatever the member's permissions."
         ) { request in
             let guild = try request.id("guild")
             _ = try await services.access(of: request.caller.userID, in: guild)
@@ -19,19 +19,21 @@ struct CommandAccessRoutes: Sendable {
         }
         Route(
             .get, "/channels/{channel}/application-command-index", "List commands usable in a channel", access: .person,
-            response: .commandIndex
+            response: .commandIndex, needs: .viewChannel
         ) { request in
             try await index(usable(at: InteractionContext(request.id("channel"), for: request.caller.userID, services)))
         }
         Route(
             .get, "/applications/{application}/guilds/{guild}/commands/permissions", "List command permissions",
-            access: .user, response: .list(.commandPermissions)
+            access: .user, response: .list(.commandPermissions),
+            notes: "It is for the bot, its owner, and members with MANAGE_GUILD."
         ) { request in
             .json(JSON.array(try await permissions(request).values.sorted { $0.id < $1.id }.map(\.json)))
         }
         Route(
             .get, "/applications/{application}/guilds/{guild}/commands/{command}/permissions",
-            "Get command permissions", access: .user, response: .commandPermissions
+            "Get command permissions", access: .user, response: .commandPermissions, errors: [10066],
+            notes: "It is for the bot, its owner, and members with MANAGE_GUILD."
         ) { request in
             guard let found = try await permissions(request)[request.id("command")] else {
                 throw APIError(status: 404, code: 10066, message: "Unknown application command permissions")
@@ -41,7 +43,8 @@ struct CommandAccessRoutes: Sendable {
         Route(
             .put, "/applications/{application}/guilds/{guild}/commands/{command}/permissions",
             "Set command permissions", access: .person, limit: .guildChange, body: .commandRules,
-            response: .commandPermissions
+            response: .commandPermissions, needs: [.manageGuild, .manageRoles], errors: [10063],
+            notes: "The caller must be allowed to use the command."
         ) { request in
             let operation = IntegrationOperation.setCommandPermissions(
                 try request.id("application"), try request.id("command"))

@@ -41,7 +41,10 @@ public struct InteractionFeature: Feature {
     }
 
     public var routes: [Route] {
-        Route(.post, "/interactions", "Begin an interaction", access: .person, body: .interaction, takesFiles: true) {
+        Route(
+            .post, "/interactions", "Begin an interaction", access: .person, body: .interaction, takesFiles: true,
+            needs: .viewChannel, errors: [10063], notes: "A repeated `nonce` does nothing."
+        ) {
             try await begin($0)
         }
         answers.routes

@@ -19,7 +19,8 @@ struct InteractionResponses: Sendable {
         Route(
             .post, "/interactions/{interaction}/{token}/callback", "Answer an interaction", access: .anyone,
             query: ["with_response?": .bool], body: .interactionResponse, takesFiles: true,
-            responses: [200: .interactionResult, 204: nil]
+            responses: [200: .interactionResult, 204: nil], errors: [10062, 40060],
+            notes: "The token is the only credential. A refused response may be corrected and sent again."
         ) { request in
             let (id, wantsResult) = (try request.id("interaction"), try request.query.flag("with_response") ?? false)
             guard let token = InteractionToken(try request.text("token")),

@@ -11,7 +11,8 @@ public struct MemberFeature: Feature {
     public var routes: [Route] {
         Route(
             .get, "/guilds/{guild}/members", "List members", access: .user,
-            query: ["limit?": .range(1, 1000), "after?": .id], response: .list(.member)
+            query: ["limit?": .range(1, 1000), "after?": .id], response: .list(.member),
+            notes: "It lists them by ascending id."
         ) { request in
             let limit = try request.query.integer("limit", in: 1...1_000) ?? 1
             let after = try request.query.snowflake("after")
@@ -41,7 +42,12 @@ public struct MemberFeature: Feature {
                 "channel_id?": .nullable(.id),
                 "flags?": .integer, "communication_disabled_until?": .nullable(.time), "avatar?": .imageData,
                 "banner?": .imageData, "bio?": .nullable(.string(0, 190)),
-            ], response: .member
+            ], response: .member, errors: [40032],
+            notes: """
+                `nick` needs MANAGE_NICKNAMES, or CHANGE_NICKNAME for one's own. `roles` needs MANAGE_ROLES, and a
+                timeout MODERATE_MEMBERS. `mute`, `deaf` and `channel_id` need MUTE_MEMBERS, DEAFEN_MEMBERS and
+                MOVE_MEMBERS in the member's voice channel. Only `@me` sets `avatar`, `banner` and `bio`.
+                """
         ) { request in
             // Only members themselves set their pictures.
             let isOwn = try request.text("user") == "@me"
@@ -59,20 +65,26 @@ public struct MemberFeature: Feature {
         Route(
             .patch, "/guilds/{guild}/members/{user}/nick", "Change the own nickname", access: .user,
             limit: .guildChange, segments: ["user": .choice("@me")], body: ["nick": .nullable(.string(0, 32))],
-            response: .member
+            response: .member, notes: "It needs CHANGE_NICKNAME or MANAGE_NICKNAMES."
         ) { request in
             guard try request.text("user") == "@me" else { throw APIError.notFound }
             return try await services.perform(.updateOwnMember, on: request.id("guild"), request, body: request.json())
         }
-        Route(.delete, "/guilds/{guild}/members/{user}", "Kick a member", access: .user, limit: .guildChange) {
+        Route(
+            .delete, "/guilds/{guild}/members/{user}", "Kick a member", access: .user, limit: .guildChange,
+            needs: .kickMembers
+        ) {
             try await services.perform(.kick($0.id("user")), on: $0.id("guild"), $0)
         }
-        Route(.put, "/guilds/{guild}/members/{user}/roles/{role}", "Give a role", access: .user, limit: .guildChange) {
+        Route(
+            .put, "/guilds/{guild}/members/{user}/roles/{role}", "Give a role", access: .user, limit: .guildChange,
+            needs: .manageRoles
+        ) {
             try await services.perform(.addRole($0.userID(), $0.id("role")), on: $0.id("guild"), $0, body: $0.invoker)
         }
         Route(
             .delete, "/guilds/{guild}/members/{user}/roles/{role}", "Take a role away", access: .user,
-            limit: .guildChange
+            limit: .guildChange, needs: .manageRoles
         ) { request in
             try await services.perform(
                 .removeRole(request.userID(), request.id("role")), on: request.id("guild"), request)

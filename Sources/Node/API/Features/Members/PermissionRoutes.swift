@@ -24,7 +24,11 @@ struct PermissionRoutes {
                 "permissions": .permissions,
                 "restriction": .nullable(.choice("verification_level", "lockdown", "undo")),
                 "decisions": .list(Self.decision),
-            ]
+            ], needs: .viewChannel,
+            notes: """
+                It works for channels, categories and threads. Anybody but `@me` also needs MANAGE_ROLES, in the channel
+                or in the guild.
+                """
         ) { request in
             let id = try request.id("channel")
             return try await services.performInGuild(
@@ -36,7 +40,8 @@ struct PermissionRoutes {
             response: [
                 "permissions": .permissions,
                 "channels": .list(["id": .id, "permissions": .permissions, "thread_permissions": .permissions]),
-            ]
+            ], needs: .manageRoles, errors: [10011],
+            notes: "It answers for a member who has only these roles and `@everyone`."
         ) { request in
             try await services.perform(
                 .permissions(.viewAsRoles), on: request.id("guild"), request, body: request.json())
@@ -50,7 +55,7 @@ struct PermissionRoutes {
                 "gained_ids?": .list(.id), "lost_ids?": .list(.id),
                 "warnings?": .list(
                     .choice("published", "age_restriction_lifted", "shorter_retention", "deletes_history")),
-            ]
+            ], notes: "It has the permissions, limits and errors of the request that it simulates."
         ) { request in
             try await services.perform(.permissions(.preview), on: request.id("guild"), request, body: request.json())
         }

@@ -30,7 +30,8 @@ public struct PruneFeature: Feature {
     public var routes: [Route] {
         Route(
             .get, "/guilds/{guild}/prune", "Count inactive members", access: .user, limit: .guildChange,
-            query: ["days?": .range(1, 30), "include_roles?": .text], response: ["pruned": .integer]
+            query: ["days?": .range(1, 30), "include_roles?": .text], response: ["pruned": .integer],
+            needs: [.kickMembers, .manageGuild]
         ) { request in
             try await requirePermissions(request)
             var reader = BodyReader([
@@ -44,7 +45,8 @@ public struct PruneFeature: Feature {
         Route(
             .post, "/guilds/{guild}/prune", "Remove inactive members", access: .user, limit: .guildChange,
             body: ["days?": .range(1, 30), "include_roles?": .list(.id, 0, 100), "compute_prune_count?": .bool],
-            response: ["pruned": .nullable(.integer)]
+            response: ["pruned": .nullable(.integer)], needs: [.kickMembers, .manageGuild],
+            notes: "It waits for the end, even with `compute_prune_count: false`."
         ) { request in
             var body = try await request.json()
             try await requirePermissions(request)

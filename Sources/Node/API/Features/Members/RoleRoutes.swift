@@ -19,26 +19,30 @@ struct RoleRoutes {
         }
         Route(
             .post, "/guilds/{guild}/roles", "Create a role", access: .user, limit: .guildChange, body: .roleEdit,
-            response: .role
+            response: .role, needs: .manageRoles, errors: [30005], notes: "The new role has the position 1."
         ) { request in
             let body = try await services.body(of: request, pictures: ["icon"])
             return try await services.perform(.createRole, on: request.id("guild"), request, body: body)
         }
         Route(
             .patch, "/guilds/{guild}/roles", "Reorder roles", access: .user, limit: .guildChange,
-            body: .list(["id": .id, "position?": .range(0, 500)]), response: .list(.role)
+            body: .list(["id": .id, "position?": .range(0, 500)]), response: .list(.role), needs: .manageRoles
         ) { request in
             try await services.perform(.reorderRoles, on: request.id("guild"), request, body: request.json())
         }
         Route(
             .patch, "/guilds/{guild}/roles/{role}", "Change a role", access: .user, limit: .guildChange,
-            body: .roleEdit, response: .role
+            body: .roleEdit, response: .role, needs: .manageRoles, notes: "Null resets a field."
         ) { request in
             let body = try await services.body(of: request, pictures: ["icon"])
             return try await services.perform(
                 .updateRole(request.id("role")), on: request.id("guild"), request, body: body)
         }
-        Route(.delete, "/guilds/{guild}/roles/{role}", "Delete a role", access: .user, limit: .guildChange) { request in
+        Route(
+            .delete, "/guilds/{guild}/roles/{role}", "Delete a role", access: .user, limit: .guildChange,
+            needs: .manageRoles,
+            notes: "Members and emoji lose the role. Each channel with an overwrite for it gets CHANNEL_UPDATE."
+        ) { request in
             try await services.perform(.deleteRole(request.id("role")), on: request.id("guild"), request)
         }
     }

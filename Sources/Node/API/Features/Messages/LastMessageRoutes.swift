@@ -8,7 +8,8 @@ struct LastMessageRoutes {
     @RouteBuilder var routes: [Route] {
         Route(
             .get, "/channels/last-messages", "List the last messages of several channels", access: .user,
-            query: ["channel_id?": .list(.id)], response: .list(.message)
+            query: ["channel_id?": .list(.id)], response: .list(.message), needs: .readMessageHistory,
+            notes: "The query may give `channel_id` 50 times. Empty and unreadable channels are left out."
         ) { try await list($0) }
     }
 

@@ -16,18 +16,22 @@ package struct DeletedGuildFeature: Feature {
             response: .list([
                 "id": .id, "name": .text, "icon": .nullable(.text), "member_count": .integer, "deleted_at": .time,
                 "purge_at": .time,
-            ])
+            ]), notes: "The latest deletion comes first."
         ) { .json(.array(try await DeletedGuilds(system.database).list(ownedBy: $0.caller.userID))) }
         Route(
             .post, "/guilds/{guild}/restore", "Restore a deleted guild", access: .person, limit: .guildCreate,
-            response: ["id": .id, "remarks": .list(["type": .text, "count": .integer])]
+            response: ["id": .id, "remarks": .list(["type": .text, "count": .integer])], errors: [30001],
+            notes: "Only the owner may, and others get 10004. The members get GUILD_CREATE."
         ) { request in
             let (guild, owner) = (try request.id("guild"), try request.caller.userID)
             let response = try await services.perform(.deletedItem(.restore), on: guild, request)
             await services.announce(.guildDeletedItemsUpdate, ["guild_id": JSON(guild)], to: owner)
             return response
         }.needing(.seven)
-        Route(.post, "/guilds/{guild}/purge", "Purge a deleted guild", access: .person, body: .confirmation) {
+        Route(
+            .post, "/guilds/{guild}/purge", "Purge a deleted guild", access: .person, body: .confirmation,
+            notes: "Only the owner may, and others get 10004."
+        ) {
             request in
             let (guild, owner) = (try request.id("guild"), try request.caller.userID)
             try await system.accounts.confirmPassword(of: request, in: request.json())

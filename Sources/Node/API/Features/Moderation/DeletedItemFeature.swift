@@ -39,7 +39,11 @@ public struct DeletedItemFeature: Feature {
         Route(
             .get, "/guilds/{guild}/deleted", "List deleted channels, threads and roles", access: .person,
             query: ["before?": .time, "limit?": .range(1, 1_000), "type?": .choice("messages")],
-            response: .list(Self.item)
+            response: .list(Self.item),
+            notes: """
+                Only the owner may. The latest deletion comes first, and its `deleted_at` is the `before` of the next
+                page. `type=messages` lists the deletions of messages instead.
+                """
         ) { request in
             var body: JSON = ["limit": JSON(try request.query.integer("limit", in: 1...1_000) ?? 100)]
             for key in ["before", "type"] {
@@ -50,15 +54,23 @@ public struct DeletedItemFeature: Feature {
             return try await services.perform(.deletedItem(.list), on: request.id("guild"), request, body: body)
         }
         Route(
-            .get, "/guilds/{guild}/deleted/{item}", "Preview a restoration", access: .person, response: Self.restoration
+            .get, "/guilds/{guild}/deleted/{item}", "Preview a restoration", access: .person,
+            response: Self.restoration, errors: [910_110],
+            notes: "Only the owner may. If the restoration would be refused, `error` says why."
         ) { try await perform(.preview, $0) }
         Route(
             .post, "/guilds/{guild}/deleted/{item}/restore", "Restore a channel, thread or role", access: .person,
-            limit: .guildChange, response: Self.restoration
+            limit: .guildChange, response: Self.restoration,
+            errors: [30005, 30013, 30047, 30058, 30060, 160_006, 910_110, 910_111, 910_112, 910_113, 910_114, 910_118],
+            notes: "Only the owner may. It is one transaction, which the audit log shows as a creation."
         ) { try await perform(.restore, $0) }
         Route(
             .delete, "/guilds/{guild}/deleted/{item}", "Purge a deleted channel, thread or role", access: .person,
-            limit: .guildChange
+            limit: .guildChange, errors: [910_110],
+            notes: """
+                Only the owner may. A channel takes its threads along, also those that were deleted before it. The audit
+                log shows an update with the key `purged`.
+                """
         ) { try await perform(.purge, $0) }
     }
 

@@ -16,15 +16,23 @@ package struct HoldFeature: Feature {
     package var routes: [Route] {
         Route(
             .post, "/guilds/{guild}/confirmation", "Confirm the own identity to go on moderating", access: .person,
-            body: .all(.confirmation, .secondFactor)
+            body: .all(.confirmation, .secondFactor), errors: [60008],
+            notes: "An account with a second factor also sends `code` or `passkey`."
         ) { try await confirm($0) }
         .needing(.seven)
         Route(
             .get, "/guilds/{guild}/holds", "List the accounts that are stopped", access: .person,
-            response: .list(["type": .choice("confirmation", "suspension"), "user": .user])
+            response: .list(["type": .choice("confirmation", "suspension"), "user": .user]),
+            notes: "Only the owner may."
         ) { try await services.perform(.safety(.listHolds), on: $0.id("guild"), $0) }
         .needing(.seven)
-        Route(.delete, "/guilds/{guild}/holds/{user}", "Lift an account's hold", access: .person, limit: .guildChange) {
+        Route(
+            .delete, "/guilds/{guild}/holds/{user}", "Lift an account's hold", access: .person, limit: .guildChange,
+            notes: """
+                Only the owner may. The account gets no other hold for an hour. The audit log shows a member's update
+                with the key `hold`.
+                """
+        ) {
             try await services.perform(.safety(.liftHold, rule: $0.id("user")), on: $0.id("guild"), $0)
         }
         .needing(.seven)

@@ -23,11 +23,16 @@ struct MemberSearchRoutes {
             response: [
                 "members": .list(["member": .member, "source_invite_code": .nullable(.text), "left_at?": .time]),
                 "total_result_count": .integer,
-            ]
+            ],
+            notes: """
+                It needs MANAGE_GUILD, MANAGE_ROLES, BAN_MEMBERS, KICK_MEMBERS or MODERATE_MEMBERS. Filtering and
+                sorting by invite need MANAGE_GUILD. `total_result_count` is 0 beyond the last page.
+                """
         ) { try await members($0) }
         Route(
             .get, "/guilds/{guild}/roles/{role}/member-ids", "List the members of a role", access: .user,
-            limit: .search, response: .list(.id)
+            limit: .search, response: .list(.id),
+            notes: "It returns up to 100, in the order in which they joined the guild."
         ) { request in
             let (guild, role) = (try request.id("guild"), try request.id("role"))
             _ = try await services.perform(.role(role), on: guild, request)
@@ -40,7 +45,8 @@ struct MemberSearchRoutes {
         Route(
             .get, "/guilds/{guild}/bans/search", "Search bans", access: .user, limit: .search,
             query: ["query?": .string(0, 100), "offset?": .range(0, 1_000_000), "limit?": .range(1, 1000)],
-            response: .list(.ban)
+            response: .list(.ban), needs: .banMembers,
+            notes: "It searches names and reasons. The newest ban comes first."
         ) { request in
             let (guild, query) = (try request.id("guild"), request.query)
             try await services.access(of: request.caller.userID, in: guild).require(.banMembers)

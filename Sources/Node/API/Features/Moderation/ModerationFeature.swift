@@ -32,7 +32,8 @@ public struct ModerationFeature: Feature {
                 "integrations": .list(.object), "webhooks": .list(.object), "threads": .list(.object),
                 "guild_scheduled_events": .list(.object), "application_commands": .list(.object),
                 "auto_moderation_rules": .list(.rule),
-            ]
+            ], needs: .viewAuditLog,
+            notes: "It returns 50 entries by default. The newest comes first, or the oldest with `after` alone."
         ) { request in
             let (guild, query) = (try request.id("guild"), request.query)
             try await services.access(of: request.caller.userID, in: guild).require(.viewAuditLog)

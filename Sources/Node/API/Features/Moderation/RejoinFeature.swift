@@ -23,7 +23,10 @@ package struct RejoinFeature: Feature {
     }
 
     package var routes: [Route] {
-        Route(.post, "/guilds/{guild}/rejoin", "Rejoin after an undone kick or ban", access: .person) {
+        Route(
+            .post, "/guilds/{guild}/rejoin", "Rejoin after an undone kick or ban", access: .person,
+            errors: [40069, 910_103], notes: "It needs no invite and works once. A later kick or ban voids it."
+        ) {
             try await services.perform(.undo(.rejoin), on: $0.id("guild"), $0)
         }
         .needing(.seven)

@@ -29,32 +29,41 @@ package struct SuspensionFeature: Feature {
             query: ["user_ids": .text],
             response: .list([
                 "type": .sponsoredType, "name": .nullable(.text), "channel_id": .nullable(.id), "user_id": .id,
-            ])
+            ]),
+            notes: """
+                It needs KICK_MEMBERS, BAN_MEMBERS or MODERATE_MEMBERS. Commas separate up to 200 ids. It shows no code,
+                and no name of what is in a channel that the caller cannot view.
+                """
         ) { try await services.perform(.suspension(.preview), on: $0.id("guild"), $0, body: $0.query.userIDs) }
         .needing(.seven)
         Route(
             .get, "/users/@me/sponsored", "Count what the own account sponsors", access: .person,
-            response: .sponsoredCounts
+            response: .sponsoredCounts, notes: "It returns up to 1,000 entries."
         ) { .json(.array(try await Sponsorships(database).counts(of: [$0.caller.userID]))) }
         Route(
             .get, "/guilds/{guild}/suspensions", "List suspended items and exposed secrets", access: .person,
-            response: .suspensions
+            response: .suspensions, notes: "Only the owner may. The `id` of an invite or a template is its code."
         ) { try await services.perform(.suspension(.list), on: $0.id("guild"), $0) }
         .needing(.seven)
         Route(
             .post, "/guilds/{guild}/suspensions/{type}/{item}/adopt", "Adopt a suspended item", access: .person,
             limit: .guildChange, segments: segments, body: ["new_token?": .bool],
-            response: ["code": .nullable(.text), "url": .nullable(.link)]
+            response: ["code": .nullable(.text), "url": .nullable(.link)], errors: [40007, 910_192],
+            notes: """
+                Only the owner may, and becomes the item's creator. They must be able to read a follower's source.
+                `new_token` ends the former token or code.
+                """
         ) { try await adopt($0) }
         .needing(.seven)
         Route(
             .delete, "/guilds/{guild}/suspensions/{type}/{item}", "Delete a suspended item", access: .person,
-            limit: .guildChange, segments: segments
+            limit: .guildChange, segments: segments, errors: [910_192],
+            notes: "Only the owner may. A bot loses its role and its webhooks."
         ) { try await services.perform(.suspension(.delete), on: $0.id("guild"), $0, body: item($0)) }
         .needing(.seven)
         Route(
             .delete, "/guilds/{guild}/suspensions/secrets", "Keep the exposed secrets", access: .person,
-            limit: .guildChange
+            limit: .guildChange, notes: "Only the owner may. It empties the list without renewing them."
         ) { try await services.perform(.suspension(.keepSecrets), on: $0.id("guild"), $0) }
         .needing(.seven)
     }

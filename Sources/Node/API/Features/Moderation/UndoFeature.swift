@@ -39,7 +39,8 @@ public struct UndoFeature: Feature {
             response: [
                 "until": .nullable(.id), "next_until": .nullable(.id), "total": .integer, "counts": .map(.integer),
                 "items": .list(.undoItem), "accomplices": .list(.accomplice), "users": .list(.user),
-            ]
+            ], errors: [910_100],
+            notes: "Only the owner may. `total` and `counts` are those of all items, whatever the page and `outcome`."
         ) { request in
             let body = try Self.body(of: request.query)
             let own = try await preview(body, request)
@@ -49,18 +50,26 @@ public struct UndoFeature: Feature {
         Route(
             .post, "/guilds/{guild}/undos", "Undo audit log entries", access: .person, limit: .guildChange,
             body: ["entry_id?": .id, "user_id?": .id, "since?": .time, "until?": .id, "keep_messages?": .bool],
-            responses: [202: .undo]
+            responses: [202: .undo], errors: [910_100, 910_101],
+            notes: """
+                Only the owner may. While an undo runs, the same request returns it again. `X-Audit-Log-Reason` becomes
+                the reason of its entries.
+                """
         ) { request in
             try await services.perform(.undo(.start), on: request.id("guild"), request, body: request.json())
         }
-        Route(.get, "/guilds/{guild}/undos", "List undos", access: .person, response: .list(.undo)) { request in
+        Route(
+            .get, "/guilds/{guild}/undos", "List undos", access: .person, response: .list(.undo),
+            notes: "Only the owner may. It lists the last 100, the newest first. They are kept for 45 days."
+        ) { request in
             .json(.array(try await Undos(database).list(of: ownGuild(of: request)).map(\.json)))
         }
         Route(
             .get, "/guilds/{guild}/undos/{undo}", "Get an undo", access: .person,
             query: [
                 "outcome?": .undoOutcome, "offset?": .range(0, UndoSelection.entryLimit), "limit?": .range(1, 1_000),
-            ], response: .all(.undo, ["items": .list(.undoItem), "users": .list(.user)])
+            ], response: .all(.undo, ["items": .list(.undoItem), "users": .list(.user)]), errors: [910_102],
+            notes: "Only the owner may. `items` is a page of those that are finished."
         ) { request in
             let guild = try await ownGuild(of: request)
             let page = try UndoPage(json: Self.body(of: request.query))

@@ -30,14 +30,15 @@ public struct NewMemberFeature: Feature {
     @RouteBuilder private var screeningRoutes: [Route] {
         Route(
             .get, "/guilds/{guild}/member-verification", "Get the screening form", access: .user,
-            query: ["invite_code?": .text], response: .screening
+            query: ["invite_code?": .text], response: .screening,
+            notes: "It needs a membership, a join request or an invite."
         ) { request in
             let code = request.query.all("invite_code").first
             return try await perform(.screening, request, body: ["invite_code": code.map(JSON.string) ?? .null])
         }
         Route(
             .patch, "/guilds/{guild}/member-verification", "Change the screening form", access: .user,
-            limit: .guildChange, body: .screeningChange, response: .screening
+            limit: .guildChange, body: .screeningChange, response: .screening, needs: .manageGuild
         ) { try await perform(.updateScreening, $0, body: $0.json()) }
     }
 
@@ -47,23 +48,32 @@ public struct NewMemberFeature: Feature {
             query: [
                 "status?": .choice("SUBMITTED", "REJECTED", "APPROVED"), "before?": .id, "after?": .id,
                 "limit?": .range(1, 100),
-            ], response: ["total": .integer, "guild_join_requests": .list(.joinRequest)]
+            ], response: ["total": .integer, "guild_join_requests": .list(.joinRequest)], needs: .kickMembers,
+            notes: "The newest comes first, or the oldest with `after` alone. STARTED ones are left out."
         ) { try await listRequests($0) }
         Route(
             .patch, "/guilds/{guild}/requests/{request}", "Approve or reject a join request", access: .user,
             body: ["action": .choice("APPROVED", "REJECTED"), "rejection_reason?": .nullable(.string(0, 160))],
-            response: .joinRequest
+            response: .joinRequest, needs: .kickMembers, errors: [150_016, 910_030],
+            notes: "An approval adds the member, who is not pending."
         ) { try await perform(.reviewRequest, id: $0.id("request"), $0, body: $0.json()) }
         Route(
             .put, "/guilds/{guild}/requests/@me", "Accept the rules or apply", access: .person, limit: .guildChange,
-            body: .screeningAnswers, response: .joinRequest
+            body: .screeningAnswers, response: .joinRequest,
+            errors: [40007, 150_002, 150_009, 150_024, 910_031, 910_032],
+            notes: """
+                It takes every field with its `response`, in order, and refuses an outdated `version`. The request
+                replaces an earlier one, and has a new id.
+                """
         ) { try await perform(.submitRequest, $0, body: $0.json()) }
         Route(
-            .delete, "/guilds/{guild}/requests/@me", "Withdraw own join request", access: .person, limit: .guildChange
+            .delete, "/guilds/{guild}/requests/@me", "Withdraw own join request", access: .person, limit: .guildChange,
+            errors: [150_016, 150_024], notes: "Applying again then needs an invite."
         ) { try await perform(.withdrawRequest, $0) }
         Route(
             .get, "/users/@me/join-request-guilds", "List the guilds applied to", access: .person,
-            response: .list(.all(.guildBrief, ["join_request": .joinRequest]))
+            response: .list(.all(.guildBrief, ["join_request": .joinRequest])),
+            notes: "It lists up to 200, without those that have approved."
         ) { request in
             let open = try await JoinRequests(database)
                 .list(of: request.caller.userID, withApproved: false, limit: Memberships.personLimit)
@@ -75,25 +85,32 @@ public struct NewMemberFeature: Feature {
     }
 
     @RouteBuilder private var onboardingRoutes: [Route] {
-        Route(.get, "/guilds/{guild}/onboarding", "Get onboarding", access: .user, response: .onboarding) {
+        Route(
+            .get, "/guilds/{guild}/onboarding", "Get onboarding", access: .user, response: .onboarding,
+            notes: "While it is off, this needs MANAGE_GUILD. A person also gets their `responses`."
+        ) {
             try await perform(.onboarding, $0)
         }
         Route(
             .put, "/guilds/{guild}/onboarding", "Change onboarding", access: .user, limit: .guildChange,
-            body: .onboardingChange, response: .onboarding
+            body: .onboardingChange, response: .onboarding, needs: [.manageGuild, .manageRoles],
+            notes: "A prompt or option keeps its id if the request gives that id or the same title."
         ) { try await perform(.updateOnboarding, $0, body: $0.json()) }
         Route(
             .put, "/guilds/{guild}/onboarding-responses", "Answer onboarding", access: .person, limit: .guildChange,
             body: ["onboarding_responses?": .list(.id, 0, 750)],
-            response: ["guild_id": .id, "user_id": .id, "onboarding_responses": .list(.id)]
+            response: ["guild_id": .id, "user_id": .id, "onboarding_responses": .list(.id)], errors: [910_033],
+            notes: "It takes the ids of all chosen options. A member who is timed out is refused."
         ) { try await perform(.answerOnboarding, $0, body: $0.json()) }
-        Route(.get, "/guilds/{guild}/welcome-screen", "Get the welcome screen", access: .user, response: .welcomeScreen)
-        {
+        Route(
+            .get, "/guilds/{guild}/welcome-screen", "Get the welcome screen", access: .user, response: .welcomeScreen,
+            notes: "While it is off, this needs MANAGE_GUILD. It lists only the channels that the caller can view."
+        ) {
             try await perform(.welcomeScreen, $0)
         }
         Route(
             .patch, "/guilds/{guild}/welcome-screen", "Change the welcome screen", access: .user, limit: .guildChange,
-            body: .welcomeScreenChange, response: .welcomeScreen
+            body: .welcomeScreenChange, response: .welcomeScreen, needs: .manageGuild
         ) { try await perform(.updateWelcomeScreen, $0, body: $0.json()) }
     }
 

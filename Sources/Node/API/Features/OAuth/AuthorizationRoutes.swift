@@ -26,13 +26,22 @@ struct AuthorizationRoutes: Sendable {
                 "guilds": .list(.guildSummary),
                 "authorized": .bool, "scopes": .list(.scope), "redirect_uri?": .text, "redirect_host?": .text,
                 "error?": .text, "error_description?": .text,
-            ]
+            ],
+            notes: """
+                It checks a sign-in link for the consent page. `authorized` says whether `prompt=none` may skip that
+                page.
+                """
         ) { try await describe($0) }
         .leadingBrowsers(to: "/oauth2/authorize")
         Route(
             .post, "/oauth2/authorize", "Add a bot to a guild", access: .person, limit: .guildChange, query: Self.query,
             body: ["guild_id?": .id, "permissions?": .permissions, "webhook_channel_id?": .id, "authorize?": .bool],
-            response: ["location": .text]
+            response: ["location": .text], errors: [40007, 910_191],
+            notes: """
+                It is the consent page's answer, and returns where the browser goes next. The scope `bot` needs
+                MANAGE_GUILD, and gives the bot a managed role unless `permissions` is 0. A bot that is there already
+                causes no event.
+                """
         ) { .secret(["location": .string(try await answer($0))]) }
     }
 

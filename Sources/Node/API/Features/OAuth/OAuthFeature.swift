@@ -21,7 +21,8 @@ public struct OAuthFeature: Feature {
         TokenRoutes(services: services, system: system).routes
         Route(
             .get, "/oauth2/@me", "Describe an OAuth2 token", access: .bearer,
-            response: ["application": .partialApplication, "scopes": .list(.scope), "expires": .time, "user?": .user]
+            response: ["application": .partialApplication, "scopes": .list(.scope), "expires": .time, "user?": .user],
+            notes: "`user` needs the scope `identify`."
         ) { try await describeToken($0) }
         Route(
             .get, "/oauth2/tokens", "List authorized applications", access: .person,
@@ -29,7 +30,8 @@ public struct OAuthFeature: Feature {
                 "id": .id, "application": .partialApplication, "scopes": .list(.scope), "authorized_at": .time,
             ])
         ) { try await listGrants($0) }
-        Route(.delete, "/oauth2/tokens/{application}", "Deauthorize an application", access: .person) { request in
+        Route(.delete, "/oauth2/tokens/{application}", "Deauthorize an application", access: .person, errors: [10012]) {
+            request in
             guard try await grants.delete(of: request.caller.userID, for: request.id("application")) else {
                 throw APIError(status: 404, code: 10012, message: "Unknown Token")
             }
@@ -40,7 +42,13 @@ public struct OAuthFeature: Feature {
             body: [
                 "access_token": .text, "nick?": .nullable(.string(0, 32)), "roles?": .roleIDs, "mute?": .bool,
                 "deaf?": .bool, "flags?": .integer,
-            ], responses: [201: .member, 204: nil]
+            ], responses: [201: .member, 204: nil], needs: .createInstantInvite,
+            errors: [30001, 40007, 40069, 50025, 50026],
+            notes: """
+                It takes that person's token with the scope `guilds.join`. The other fields need the same permissions as
+                changing them later. If the guild takes applications, it also needs KICK_MEMBERS. A present member gets
+                204.
+                """
         ) { try await addMember($0) }
         Route(.get, atRoot: "/.well-known/oauth-authorization-server") { [metadata] _ in
             var response = APIResponse.json(metadata)

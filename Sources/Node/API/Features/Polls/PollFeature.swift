@@ -20,14 +20,19 @@ public struct PollFeature: Feature {
     public var routes: [Route] {
         Route(
             .put, "/channels/{channel}/polls/{message}/answers/@me", "Vote", access: .person, limit: .reaction,
-            body: ["answer_ids": .list(.range(1, 10), 0, 10)]
+            body: ["answer_ids": .list(.range(1, 10), 0, 10)], needs: .readMessageHistory, errors: [520_001, 520_006],
+            notes: """
+                It replaces the caller's choice, and an empty list removes it. A member who is timed out is refused.
+                """
         ) { request in
             try await services.perform(
                 .vote(request.id("message")), on: request.id("channel"), request, body: request.json())
         }
         Route(
             .get, "/channels/{channel}/polls/{message}/answers/{answer}", "List voters", access: .user,
-            segments: ["answer": .range(1, 10)], query: .pageOfUsers, response: ["users": .list(.user)]
+            segments: ["answer": .range(1, 10)], query: .pageOfUsers, response: ["users": .list(.user)],
+            needs: .readMessageHistory, errors: [520_006],
+            notes: "It lists them by ascending id, 25 by default. Votes are not secret."
         ) { request in
             let operation = ChannelOperation.voters(
                 try request.id("message"), answer: Int(clamping: try request.id("answer").rawValue),
@@ -37,7 +42,8 @@ public struct PollFeature: Feature {
         }
         Route(
             .post, "/channels/{channel}/polls/{message}/expire", "End a poll", access: .user, limit: .messageChange,
-            response: .message
+            response: .message, errors: [50005, 520_006],
+            notes: "Only the author may, unless they are timed out or blocked."
         ) { request in
             try await services.perform(.closePoll(request.id("message")), on: request.id("channel"), request)
         }

@@ -42,7 +42,12 @@ public struct PublicFeature: Feature {
         }
         Route(
             .put, "/channels/{channel}/publication", "Publish a channel", access: .user, limit: .guildChange,
-            body: ["include_past?": .bool, "invite_code?": .nullable(.string(1, 32))], response: .channel
+            body: ["include_past?": .bool, "invite_code?": .nullable(.string(1, 32))], response: .channel,
+            needs: .publishChannels, errors: [50024, 910_020, 910_021],
+            notes: """
+                Turning `include_past` on also needs READ_MESSAGE_HISTORY. `invite_code` must be a valid invite to this
+                channel. A missing field keeps its value.
+                """
         ) { request in
             let (id, body) = (try request.id("channel"), try await request.json())
             guard try await members.isEnabled() else { throw APIError.publicPagesDisabled }
@@ -50,7 +55,7 @@ public struct PublicFeature: Feature {
         }
         Route(
             .delete, "/channels/{channel}/publication", "Unpublish a channel", access: .user, limit: .guildChange,
-            response: .channel
+            response: .channel, needs: .publishChannels
         ) { request in
             let id = try request.id("channel")
             return try await services.performInGuild(of: id, request, .setPublished(id, false))

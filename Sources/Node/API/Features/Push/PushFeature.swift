@@ -46,7 +46,10 @@ public struct PushFeature: Feature {
         Route(
             .get, "/users/@me/push", "Get the push subscription", access: .person,
             query: ["badge_without?": .id],
-            response: ["public_key": .text, "endpoint": .nullable(.text), "app_badge?": .integer]
+            response: ["public_key": .text, "endpoint": .nullable(.text), "app_badge?": .integer],
+            notes: """
+                `public_key` is the VAPID key (RFC 8292). With `badge_without`, `app_badge` counts all other channels.
+                """
         ) { request in
             let endpoint = try await subscriptions.find(of: login(request))?.endpoint
             let key = Base64URL.encode(try await client.key().point)
@@ -57,7 +60,11 @@ public struct PushFeature: Feature {
         }
         Route(
             .put, "/users/@me/push", "Subscribe to push messages", access: .person,
-            body: ["endpoint": .link, "keys": ["p256dh": .text, "auth": .text]]
+            body: ["endpoint": .link, "keys": ["p256dh": .text, "auth": .text]],
+            notes: """
+                The endpoint has at most 2,048 bytes. A UnifiedPush app sends its distributor's endpoint and its own
+                keys.
+                """
         ) { request in
             try await subscriptions.set(PushSubscription(request.json()), of: login(request), request.caller.userID)
             return .noContent
@@ -68,7 +75,10 @@ public struct PushFeature: Feature {
         }
         // It makes the server call out, so it has a strict limit.
         Route(
-            .post, "/users/@me/push/test", "Send a test push message", access: .person, limit: .friendRequest
+            .post, "/users/@me/push/test", "Send a test push message", access: .person, limit: .friendRequest,
+            notes: """
+                It pushes `{"type": "test"}`. A failure gets 50035 with the reason.
+                """
         ) { request in
             guard let device = try await subscriptions.find(of: login(request)) else { throw APIError.notFound }
             switch try await client.send(["type": "test"], topic: "test", to: device, of: login(request)) {

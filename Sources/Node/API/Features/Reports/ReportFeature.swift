@@ -32,14 +32,16 @@ public struct ReportFeature: Feature {
     public var routes: [Route] {
         Route(
             .post, "/channels/{channel}/messages/{message}/reports", "Report a message", access: .person,
-            body: .newReport, response: ["id": .id, "queue": .reportQueue]
+            body: .newReport, response: ["id": .id, "queue": .reportQueue], errors: [910_005],
+            notes: "Repeating an open report returns the first one."
         ) { request in
             let reader = BodyReader(try await request.json())
             return try await report(message(request), reader, request)
         }
         Route(
             .post, "/users/{user}/reports", "Report a user", access: .person,
-            body: .all(.newReport, ["guild_id?": .id]), response: ["id": .id, "queue": .reportQueue]
+            body: .all(.newReport, ["guild_id?": .id]), response: ["id": .id, "queue": .reportQueue], errors: [910_005],
+            notes: "Repeating an open report returns the first one."
         ) { request in
             var reader = BodyReader(try await request.json())
             let guild = reader.snowflake("guild_id").value
@@ -50,11 +52,13 @@ public struct ReportFeature: Feature {
         Route(
             .get, "/guilds/{guild}/reports", "List a guild's reports", access: .user,
             query: ["state?": .reportState, "before?": .id, "limit?": .range(1, 200)],
-            response: ["reports": .list(.report)]
+            response: ["reports": .list(.report)], needs: .manageMessages,
+            notes: "The newest comes first. By default it lists only open ones."
         ) { .json(try await service.list(scope($0), $0)) }
         Route(
             .patch, "/guilds/{guild}/reports/{report}", "Handle a guild's report", access: .user, limit: .guildChange,
-            body: .reportEdit, response: .report
+            body: .reportEdit, response: .report, needs: .manageMessages, errors: [910_004],
+            notes: "It decides the report, or passes it on to the administrators."
         ) { request in
             let body = try await request.json()
             return .json(try await service.update(in: scope(request), by: body, request))

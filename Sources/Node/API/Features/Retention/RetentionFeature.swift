@@ -18,11 +18,13 @@ package struct RetentionFeature: Feature {
     package var routes: [Route] {
         Route(
             .put, "/guilds/{guild}/retention", "Set a guild's retention", access: .user, limit: .guildChange,
-            body: .retention, response: .guild
+            body: .retention, response: .guild, needs: .administrator,
+            notes: "A policy with neither age removes the guild's policy."
         ) { try await services.perform(.setRetention(nil), on: $0.id("guild"), $0, body: $0.retention()) }
         Route(
             .get, "/guilds/{guild}/retention/preview", "Count what a retention would delete", access: .user,
-            limit: .guildChange, query: .proposedRetention, response: .retentionPreview
+            limit: .guildChange, query: .proposedRetention, response: .retentionPreview, needs: .administrator,
+            notes: "It stops at 100,000, and `exact` is then false."
         ) { request in
             let guild = try request.id("guild")
             try await services.access(of: request.caller.userID, in: guild).require(.administrator)
@@ -30,14 +32,15 @@ package struct RetentionFeature: Feature {
         }
         Route(
             .put, "/channels/{channel}/retention", "Set a channel's retention", access: .user, limit: .guildChange,
-            body: .retention, response: .channel
+            body: .retention, response: .channel, needs: .administrator,
+            notes: "A policy with neither age keeps everything."
         ) { request in
             let id = try request.id("channel")
             return try await services.performInGuild(of: id, request, body: request.retention(), .setRetention(id))
         }
         Route(
             .delete, "/channels/{channel}/retention", "Let a channel follow its guild's retention", access: .user,
-            limit: .guildChange, response: .channel
+            limit: .guildChange, response: .channel, needs: .administrator
         ) { request in
             let id = try request.id("channel")
             return try await services.performInGuild(of: id, request, .setRetention(id))

@@ -38,7 +38,8 @@ struct CalendarRoutes {
         }
         Route(
             .post, "/users/@me/calendar", "Create or reset the calendar feed", access: .person,
-            limit: .applicationCreate, response: ["url": .text, "created_at": .time]
+            limit: .applicationCreate, response: ["url": .text, "created_at": .time],
+            notes: "The former address stops working."
         ) { request in
             let (secret, now) = (SecureRandom.text(byteCount: 32), Timestamp.now())
             try await feeds.set(
@@ -53,7 +54,8 @@ struct CalendarRoutes {
         Route(
             .get, "/calendars/{feed}/events.ics", "Read a calendar feed", access: .anyone, limit: .search,
             segments: ["feed": .text], query: ["guild_id?": .id, "interested?": .bool], response: .text,
-            mediaType: "text/calendar"
+            mediaType: "text/calendar",
+            notes: "A revoked address gets 404. Once the feed has 2,000 events, further guilds are left out."
         ) { try await feed($0) }
     }
 

@@ -52,32 +52,46 @@ public struct ScheduledEventFeature: Feature {
     public var routes: [Route] {
         Route(
             .get, Self.events, "List scheduled events", access: .user, query: ["with_user_count?": .bool],
-            response: .list(.scheduledEvent)
+            response: .list(.scheduledEvent),
+            notes: "It lists those that are scheduled or active, in the channels that the caller can view."
         ) { try await perform(.list, $0, body: flag("with_user_count", $0)) }
         Route(
             .post, Self.events, "Create a scheduled event", access: .user, limit: .guildChange,
-            body: .newScheduledEvent, response: .scheduledEvent
+            body: .newScheduledEvent, response: .scheduledEvent, errors: [30038],
+            notes: """
+                It needs CREATE_EVENTS or MANAGE_EVENTS. A voice channel also needs CONNECT, and a stage
+                MANAGE_CHANNELS, MUTE_MEMBERS and MOVE_MEMBERS too.
+                """
         ) { try await perform(.create, $0, body: services.body(of: $0, pictures: ["image"])) }
         Route(
             .get, Self.event, "Get a scheduled event", access: .user, query: ["with_user_count?": .bool],
-            response: .scheduledEvent
+            response: .scheduledEvent, errors: [10070], notes: "`user_rsvp` is there if the caller is interested."
         ) { try await perform(.get, $0, body: flag("with_user_count", $0)) }
         Route(
             .patch, Self.event, "Change a scheduled event", access: .user, limit: .guildChange,
-            body: .scheduledEventEdit, response: .scheduledEvent
+            body: .scheduledEventEdit, response: .scheduledEvent, errors: [10070, 150_006, 180_000],
+            notes: "It needs what creating the event needs. Somebody else's event needs MANAGE_EVENTS."
         ) { try await perform(.update, $0, body: services.body(of: $0, pictures: ["image"])) }
-        Route(.delete, Self.event, "Delete a scheduled event", access: .user, limit: .guildChange) {
+        Route(
+            .delete, Self.event, "Delete a scheduled event", access: .user, limit: .guildChange, errors: [10070],
+            notes: "It needs what changing the event needs."
+        ) {
             try await perform(.delete, $0)
         }
         Route(
             .post, Self.event + "/exceptions", "Move or cancel an occurrence", access: .user, limit: .guildChange,
-            body: .newEventException, response: .eventException
+            body: .newEventException, response: .eventException, errors: [10070, 180_000],
+            notes: "It needs what changing the event needs."
         ) { try await perform(.setException, $0, body: $0.json()) }
         Route(
             .patch, Self.exception, "Change an event's exception", access: .user, limit: .guildChange,
-            body: .eventExceptionEdit, response: .eventException
+            body: .eventExceptionEdit, response: .eventException, errors: [10070, 180_000],
+            notes: "It needs what changing the event needs."
         ) { try await perform(.setException, $0, body: $0.json()) }
-        Route(.delete, Self.exception, "Delete an event's exception", access: .user, limit: .guildChange) {
+        Route(
+            .delete, Self.exception, "Delete an event's exception", access: .user, limit: .guildChange,
+            errors: [10070, 180_000], notes: "It needs what changing the event needs."
+        ) {
             try await perform(.deleteException, $0)
         }
         interestRoutes
@@ -87,7 +101,8 @@ public struct ScheduledEventFeature: Feature {
     @RouteBuilder private var interestRoutes: [Route] {
         Route(
             .put, Self.event + "/users/@me", "Mark an event as interesting", access: .person, limit: .guildChange,
-            response: .eventUser
+            response: .eventUser, errors: [10070, 180_000],
+            notes: "It holds for the whole series. Up to 25,000 people can be interested."
         ) { try await perform(.addInterest, $0) }
         Route(.delete, Self.event + "/users/@me", "Remove interest in an event", access: .person, limit: .guildChange) {
             try await perform(.removeInterest, $0)
@@ -95,7 +110,8 @@ public struct ScheduledEventFeature: Feature {
         for (path, subject) in [(Self.event, "an event"), (Self.event + "/{exception}", "an exception")] {
             Route(
                 .get, path + "/users", "List who is interested in \(subject)", access: .user, query: .pageOfEventUsers,
-                response: .list(.eventUser)
+                response: .list(.eventUser), errors: [10070],
+                notes: "It lists them by ascending id. A canceled occurrence has nobody."
             ) { request in
                 var page = try flag("with_member", request).objectValue ?? JSONObject()
                 page["limit"] = JSON(try request.query.integer("limit", in: 1...100) ?? 100)

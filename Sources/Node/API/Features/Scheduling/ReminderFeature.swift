@@ -46,7 +46,11 @@ public struct ReminderFeature: Feature {
             response: .list([
                 "id": .id, "type": .choice("message", "event", "scheduled_message"), "due_at": .time,
                 "guild_id": .nullable(.id), "channel_id": .nullable(.id), "title": .text, "text": .text,
-            ])
+            ]),
+            notes: """
+                It lists those that have fired, the newest first. `upcoming=true` lists the reminders of messages that
+                have not.
+                """
         ) { request in
             let user = try request.caller.userID
             let listed =
@@ -54,7 +58,10 @@ public struct ReminderFeature: Feature {
             let shown = try await boundedMap(listed, concurrency: Self.concurrency) { try await show($0, to: user) }
             return .json(.array(shown.compactMap { $0.map(JSON.object) }))
         }
-        Route(.delete, "/users/@me/reminders/{reminder}", "Dismiss a reminder", access: .person) { request in
+        Route(
+            .delete, "/users/@me/reminders/{reminder}", "Dismiss a reminder", access: .person,
+            notes: "Beyond 200 that have fired, the oldest is dismissed by itself."
+        ) { request in
             try await services.perform(.reminder(.dismiss(request.id("reminder"))), request)
         }
     }

@@ -23,7 +23,7 @@ public struct ScheduledMessageFeature: Feature {
     public var routes: [Route] {
         Route(
             .get, "/users/@me/scheduled-messages", "List scheduled messages", access: .person,
-            response: .list(.scheduledMessage)
+            response: .list(.scheduledMessage), notes: "The earliest comes first."
         ) { request in
             let all = try await messages.list(of: request.caller.userID)
             return .writing { $0.list(of: all) { $0.write(to: &$1, mediaBase: services.mediaBase) } }
@@ -32,15 +32,22 @@ public struct ScheduledMessageFeature: Feature {
             .post, "/users/@me/scheduled-messages", "Schedule a message", access: .person,
             body: .all(
                 .newMessage, ["channel_id": .id, "scheduled_timestamp": .time, "message_reference?": .messageReference]),
-            takesFiles: true, response: .scheduledMessage
+            takesFiles: true, response: .scheduledMessage, needs: .sendMessages, errors: [50006, 50024, 640_003],
+            notes: """
+                Files need ATTACH_FILES. A repeated `nonce` returns the first message while that is still scheduled.
+                """
         ) { try await create($0) }
         Route(
             .patch, "/users/@me/scheduled-messages/{scheduled}", "Edit a scheduled message", access: .person,
             body: .all(
                 .newMessage, ["scheduled_timestamp?": .time, "message_reference?": .nullable(.messageReference)]),
-            response: .scheduledMessage
+            response: .scheduledMessage, errors: [50006, 640_100, 640_101],
+            notes: "It changes any field but the channel and the files. Null removes a field."
         ) { try await edit($0) }
-        Route(.delete, "/users/@me/scheduled-messages/{scheduled}", "Cancel a scheduled message", access: .person) {
+        Route(
+            .delete, "/users/@me/scheduled-messages/{scheduled}", "Cancel a scheduled message", access: .person,
+            errors: [640_100, 640_101]
+        ) {
             request in
             guard let removed = try await messages.remove(request.id("scheduled"), of: request.caller.userID) else {
                 throw try await conflict(request)
@@ -48,8 +55,10 @@ public struct ScheduledMessageFeature: Feature {
             await sender.announce(removed)
             return .noContent
         }
-        Route(.post, "/users/@me/scheduled-messages/{scheduled}/send", "Send a scheduled message now", access: .person)
-        { request in
+        Route(
+            .post, "/users/@me/scheduled-messages/{scheduled}/send", "Send a scheduled message now", access: .person,
+            errors: [640_100, 640_101], notes: "A refused message stays as it was."
+        ) { request in
             try await sender.sendNow(request.id("scheduled"), of: request.caller.userID)
             return .noContent
         }

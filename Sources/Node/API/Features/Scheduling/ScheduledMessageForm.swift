@@ -56,5 +56,6 @@ extension APIError {
         message: "Maximum number of scheduled messages reached (\(ScheduledMessage.limit))")
     static let publishedSinceScheduling = APIError(
         status: 400, code: 640_103, message: "The channel became public on the web after this was scheduled.")
+    /// Only a scheduled message fails with it. A request gets 429.
     static let slowmode = APIError(status: 400, code: 20016, message: "Slowmode does not allow another message yet.")
 }

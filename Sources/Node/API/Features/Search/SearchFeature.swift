@@ -4,6 +4,10 @@ import FluxStore
 
 /// Search in a guild, in one channel, or in all that a person may read (protocol 5.11).
 package struct SearchFeature: Feature {
+    /// Status 202: a channel's history is being indexed for the first time, as after an import. Repeat the search after
+    /// `retry_after` seconds.
+    private static let notIndexedCode = 110_000
+
     /// Writes stored messages as their channels would.
     package typealias Render = @Sendable ([Message], MessageDetails) async throws -> [[UInt8]]
 
@@ -46,14 +50,16 @@ package struct SearchFeature: Feature {
     package var routes: [Route] {
         Route(
             .get, "/guilds/{guild}/messages/search", "Search a guild", access: .user, limit: .search,
-            query: .searchQuery, responses: [200: .searchResults, 202: .indexNotReady]
+            query: .searchQuery, responses: [200: .searchResults, 202: .indexNotReady],
+            notes: "It searches the channels whose history the caller may read."
         ) { request in
             let (guild, query) = (try request.id("guild"), try SearchQuery(request.query))
             return try await respond(query, in: scopes.scope(of: guild, request), .guild, request)
         }
         Route(
             .get, "/channels/{channel}/messages/search", "Search a channel", access: .person, limit: .search,
-            query: .searchQuery, responses: [200: .searchResults, 202: .indexNotReady]
+            query: .searchQuery, responses: [200: .searchResults, 202: .indexNotReady], needs: .readMessageHistory,
+            notes: "It ignores the parameters that choose channels."
         ) { request in
             let (channel, query) = (try request.id("channel"), try SearchQuery(request.query))
             // Whoever may read a page may search.
@@ -64,14 +70,16 @@ package struct SearchFeature: Feature {
         }
         Route(
             .get, "/users/@me/messages/search", "Search everywhere", access: .person, limit: .search,
-            query: .searchEverywhereQuery, responses: [200: .searchResults, 202: .indexNotReady]
+            query: .searchEverywhereQuery, responses: [200: .searchResults, 202: .indexNotReady],
+            notes: "`dms=true` searches only DMs and groups, and `dms=false` only guilds."
         ) { request in
             let query = try SearchQuery(request.query)
             return try await respond(query, in: scopes.everywhere(request), .everywhere, request)
         }
         Route(
             .get, "/users/@me/messages/authors", "Find authors by name", access: .person, limit: .search,
-            query: .authorQuery, response: .foundAuthors
+            query: .authorQuery, response: .foundAuthors,
+            notes: "It returns up to ten who have written a message that the caller may read, also if they have left."
         ) { request in
             guard let text = try request.query.filterTexts("query", length: 100).first else {
                 throw APIError.form(["query"], code: "BASE_TYPE_REQUIRED", message: "This field is required")
@@ -88,7 +96,8 @@ package struct SearchFeature: Feature {
         let found = try await search.find(query, in: scope.places)
         guard found.coverage != .building else {
             let notYet: JSON = [
-                "message": "Index not yet available. Try again later", "code": 110_000, "retry_after": 2,
+                "message": "Index not yet available. Try again later", "code": JSON(Self.notIndexedCode),
+                "retry_after": 2,
             ]
             return .json(notYet, status: 202)
         }

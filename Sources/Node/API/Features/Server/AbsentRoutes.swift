@@ -9,7 +9,10 @@ struct AbsentRoutes {
     @RouteBuilder var routes: [Route] {
         fixed("/voice/regions", "List voice regions")
         fixed("/sticker-packs", "List sticker packs", ["sticker_packs": []], ["sticker_packs": .emptyList])
-        Route(.get, "/sticker-packs/{pack}", "Get a sticker pack", access: .user, response: .object) { request in
+        Route(
+            .get, "/sticker-packs/{pack}", "Get a sticker pack", access: .user, response: .object, errors: [10061],
+            notes: "Flux has no sticker packs."
+        ) { request in
             _ = try request.id("pack")
             throw APIError(status: 404, code: 10061, message: "Unknown Sticker Pack")
         }
@@ -18,7 +21,10 @@ struct AbsentRoutes {
             .get, "/users/@me/connections", "List connected accounts", access: .person, scope: .connections,
             response: .emptyList
         ) { _ in .json(JSON.array([])) }
-        Route(.get, "/guilds/{guild}/new-member-welcome", "Get the server guide", access: .user) { request in
+        Route(
+            .get, "/guilds/{guild}/new-member-welcome", "Get the server guide", access: .user,
+            notes: "Flux has no server guide."
+        ) { request in
             try await require([], in: request.id("guild"), request)
             return .noContent
         }
@@ -38,7 +44,7 @@ struct AbsentRoutes {
         _ path: String, _ summary: String, needs needed: Permissions = [], _ json: JSON = [],
         _ schema: Schema = .emptyList
     ) -> Route {
-        Route(.get, "/guilds/{guild}/\(path)", summary, access: .user, response: schema) { request in
+        Route(.get, "/guilds/{guild}/\(path)", summary, access: .user, response: schema, needs: needed) { request in
             try await require(needed, in: request.id("guild"), request)
             return .json(json)
         }

@@ -16,7 +16,11 @@ public struct ServerFeature: Feature {
                     "attachment_size": .integer, "attachments": .integer, "message_length": .integer,
                     "restore_seconds": .integer,
                 ],
-            ]
+            ],
+            notes: """
+                `limits` and `colors` are Flux's own. `colors` is the operator's `web.colors`, unless that is the
+                default.
+                """
         ) { request in
             .json(withColors(["url": .string(gatewayURL(for: request)), "limits": limits]))
         }

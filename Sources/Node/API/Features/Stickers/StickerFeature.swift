@@ -21,10 +21,16 @@ public struct StickerFeature: Feature {
         Route(.get, "/guilds/{guild}/stickers", "List stickers", access: .user, response: .list(.sticker)) {
             try await perform(.list, $0)
         }
-        Route(.get, "/guilds/{guild}/stickers/{sticker}", "Get a guild's sticker", access: .user, response: .sticker) {
+        Route(
+            .get, "/guilds/{guild}/stickers/{sticker}", "Get a guild's sticker", access: .user, response: .sticker,
+            errors: [10060]
+        ) {
             try await perform(.get($0.id("sticker")), $0)
         }
-        Route(.get, "/stickers/{sticker}", "Get a sticker", access: .user, response: .sticker) { request in
+        Route(
+            .get, "/stickers/{sticker}", "Get a sticker", access: .user, response: .sticker, errors: [10060],
+            notes: "Unlike on Discord, it is only for members of the sticker's guild."
+        ) { request in
             guard let sticker = try await stickers.find([request.id("sticker")], of: request.caller.userID).first else {
                 throw APIError.unknownSticker
             }
@@ -32,16 +38,23 @@ public struct StickerFeature: Feature {
         }
         Route(
             .post, "/guilds/{guild}/stickers", "Create a sticker", access: .user, limit: .guildChange,
-            body: .newSticker(file: .imageData), form: .newSticker(file: .bytes), responses: [201: .sticker]
+            body: .newSticker(file: .imageData), form: .newSticker(file: .bytes), responses: [201: .sticker],
+            errors: [30039],
+            notes: """
+                It needs CREATE_GUILD_EXPRESSIONS or MANAGE_GUILD_EXPRESSIONS. `file` is a PNG, APNG or GIF of up to 512
+                KiB, in Discord's form or as a data URI.
+                """
         ) { try await create($0) }
         Route(
             .patch, "/guilds/{guild}/stickers/{sticker}", "Change a sticker", access: .user, limit: .guildChange,
-            body: .stickerEdit, response: .sticker
+            body: .stickerEdit, response: .sticker, errors: [10060],
+            notes: "It needs MANAGE_GUILD_EXPRESSIONS, or CREATE_GUILD_EXPRESSIONS for one's own."
         ) { request in
             try await perform(.update(request.id("sticker")), request, body: request.json())
         }
         Route(
-            .delete, "/guilds/{guild}/stickers/{sticker}", "Delete a sticker", access: .user, limit: .guildChange
+            .delete, "/guilds/{guild}/stickers/{sticker}", "Delete a sticker", access: .user, limit: .guildChange,
+            errors: [10060], notes: "It needs MANAGE_GUILD_EXPRESSIONS, or CREATE_GUILD_EXPRESSIONS for one's own."
         ) { request in
             let id = try request.id("sticker")
             let response = try await perform(.delete(id), request)

@@ -19,7 +19,11 @@ package struct TemplateFeature: Feature {
     private var templates: GuildTemplates { GuildTemplates(imports.database) }
 
     package var routes: [Route] {
-        Route(.get, "/guilds/{guild}/templates", "List templates", access: .user, response: .list(.template)) {
+        Route(
+            .get, "/guilds/{guild}/templates", "List templates", access: .user, response: .list(.template),
+            needs: .manageGuild,
+            notes: "The list is empty for a manager who cannot view all of the template's channels."
+        ) {
             request in
             guard let template = try await templates.find(of: managedGuild(request)) else { return .json([] as JSON) }
             let (visible, reader) = (try await source(request), try request.caller.userID)
@@ -32,7 +36,8 @@ package struct TemplateFeature: Feature {
         }
         Route(
             .post, "/guilds/{guild}/templates", "Create a template", access: .user, limit: .guildChange,
-            body: ["name": .string(1, 100), "description?": .nullable(.string(0, 120))], response: .template
+            body: ["name": .string(1, 100), "description?": .nullable(.string(0, 120))], response: .template,
+            needs: .manageGuild, errors: [30031]
         ) { request in
             let template = Template(
                 code: Self.newCode(), guild: try await managedGuild(request),
@@ -43,7 +48,7 @@ package struct TemplateFeature: Feature {
         }
         Route(
             .put, "/guilds/{guild}/templates/{code}", "Sync a template", access: .user, limit: .guildChange,
-            segments: ["code": .text], response: .template
+            segments: ["code": .text], response: .template, needs: .manageGuild, errors: [10057]
         ) { request in
             var template = try await own(request)
             (template.source, template.updatedAt) = (try await source(request), .now())
@@ -52,11 +57,11 @@ package struct TemplateFeature: Feature {
         Route(
             .patch, "/guilds/{guild}/templates/{code}", "Change a template", access: .user, limit: .guildChange,
             segments: ["code": .text], body: ["name?": .string(1, 100), "description?": .nullable(.string(0, 120))],
-            response: .template
+            response: .template, needs: .manageGuild, errors: [10057]
         ) { try await save(edit(own($0), by: $0)) }
         Route(
             .delete, "/guilds/{guild}/templates/{code}", "Delete a template", access: .user, limit: .guildChange,
-            segments: ["code": .text], response: .template
+            segments: ["code": .text], response: .template, needs: .manageGuild, errors: [10057]
         ) { request in
             let template = try await own(request)
             try await templates.delete(template.code)
@@ -64,7 +69,8 @@ package struct TemplateFeature: Feature {
         }
         Route(
             .get, "/guilds/templates/{code}", "Get a template", access: .anyone, segments: ["code": .text],
-            query: ["source?": .choice("discord")], response: .template
+            query: ["source?": .choice("discord")], response: .template, errors: [10057],
+            notes: "`source=discord` fetches Discord's template, and counts against `rate_limits.login`."
         ) { request in
             // Strangers must not use up what Discord allows this address.
             if request.query["source"] != nil { try await request.admit(to: .login) }
@@ -73,7 +79,7 @@ package struct TemplateFeature: Feature {
         Route(
             .post, "/guilds/templates/{code}", "Create a guild from a template", access: .user, limit: .guildCreate,
             segments: ["code": .text], query: ["source?": .choice("discord")], body: .foundingByTemplate,
-            responses: [201: .guild]
+            responses: [201: .guild], errors: [10057, 30001, 910_019]
         ) { request in
             let template = try await named(request)
             let response = try await found(request, services.body(of: request, pictures: ["icon"]), from: template)
@@ -86,7 +92,8 @@ package struct TemplateFeature: Feature {
         }
         Route(
             .post, "/guilds/templates", "Create a guild from a template's file", access: .user, limit: .guildCreate,
-            body: .all(.foundingByTemplate, ["serialized_source_guild": .object]), responses: [201: .guild]
+            body: .all(.foundingByTemplate, ["serialized_source_guild": .object]), responses: [201: .guild],
+            errors: [30001, 910_019], notes: "The file has at most 250 roles, 500 channels and 1,000 overwrites."
         ) { request in
             let body = try await services.body(of: request, pictures: ["icon"])
             return try await found(request, body, from: body)

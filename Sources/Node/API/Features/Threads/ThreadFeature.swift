@@ -18,7 +18,11 @@ public struct ThreadFeature: Feature {
         Route(
             .post, "/channels/{channel}/threads", "Start a thread", access: .user, limit: .guildChange,
             body: .all(.newThread, ["applied_tags?": .appliedTags, "message?": .newMessage]), takesFiles: true,
-            responses: [201: .all(.channel, ["message?": .message])]
+            responses: [201: .all(.channel, ["message?": .message])], errors: [40067, 160_006, 200_001],
+            notes: """
+                It needs CREATE_PUBLIC_THREADS or CREATE_PRIVATE_THREADS. A forum's post needs SEND_MESSAGES instead,
+                and a `message`.
+                """
         ) { request in
             if let forums, try await forums.isForum(request) { return try await forums.createPost(request) }
             return try await perform(.start, request, body: request.json())
@@ -26,7 +30,8 @@ public struct ThreadFeature: Feature {
         forums?.routes ?? []
         Route(
             .post, "/channels/{channel}/messages/{message}/threads", "Start a thread from a message", access: .user,
-            limit: .guildChange, body: .newThread, responses: [201: .channel]
+            limit: .guildChange, body: .newThread, responses: [201: .channel],
+            needs: [.createPublicThreads, .readMessageHistory], errors: [160_004, 160_006, 200_001]
         ) { request in
             let (id, body) = (try request.id("message"), try await request.json())
             let message = try MessageReply(
@@ -44,7 +49,11 @@ public struct ThreadFeature: Feature {
         ) { try await listActive(in: $0.id("channel"), $0) }
         Route(
             .get, "/channels/{channel}/threads/archived/public", "List archived public threads", access: .user,
-            query: ["before?": .time, "limit?": .range(1, 100)], response: .threadList
+            query: ["before?": .time, "limit?": .range(1, 100)], response: .threadList, needs: .readMessageHistory,
+            notes: """
+                Threads that were archived at the same moment share a page, which may then be shorter or longer than
+                `limit`.
+                """
         ) { request in
             if let forums, try await forums.isForum(request) {
                 return try await forums.listArchived(request, options: options(request))
@@ -53,11 +62,13 @@ public struct ThreadFeature: Feature {
         }
         Route(
             .get, "/channels/{channel}/threads/archived/private", "List archived private threads", access: .user,
-            query: ["before?": .time, "limit?": .range(1, 100)], response: .threadList
+            query: ["before?": .time, "limit?": .range(1, 100)], response: .threadList,
+            needs: [.readMessageHistory, .manageThreads]
         ) { try await perform(.listPrivate, $0, body: options($0)) }
         Route(
             .get, "/channels/{channel}/users/@me/threads/archived/private", "List own archived private threads",
-            access: .user, query: ["before?": .id, "limit?": .range(1, 100)], response: .threadList
+            access: .user, query: ["before?": .id, "limit?": .range(1, 100)], response: .threadList,
+            needs: .readMessageHistory
         ) { try await perform(.listJoined, $0, body: options($0)) }
         Route(
             .get, "/channels/{channel}/thread-members", "List thread members", access: .user,
@@ -73,7 +84,11 @@ public struct ThreadFeature: Feature {
         }
         Route(
             .put, "/channels/{channel}/thread-members/{user}", "Add a thread member", access: .user,
-            limit: .guildChange, segments: ["user": .idOrMe], query: ["rejoin?": .bool]
+            limit: .guildChange, segments: ["user": .idOrMe], query: ["rejoin?": .bool], errors: [30033, 50007, 50083],
+            notes: """
+                If the thread is not `invitable`, only its starter and holders of MANAGE_THREADS add others. With
+                `rejoin=true`, anybody but a present member or one who left a plugin's thread by choice gets 50001.
+                """
         ) { request in
             let body: JSON = try request.query.flag("rejoin") == true ? ["rejoin": true] : .null
             return try await perform(.addMember, target: request.userID(), request, body: body)
@@ -85,7 +100,8 @@ public struct ThreadFeature: Feature {
         ) { try await perform(.addMember, target: $0.userID(), $0) }
         Route(
             .delete, "/channels/{channel}/thread-members/{user}", "Remove a thread member", access: .user,
-            limit: .guildChange, segments: ["user": .idOrMe]
+            limit: .guildChange, segments: ["user": .idOrMe], errors: [50083],
+            notes: "Somebody else needs MANAGE_THREADS, unless the caller started this private thread."
         ) { try await perform(.removeMember, target: $0.userID(), $0) }
     }
 

@@ -23,13 +23,24 @@ public struct UploadFeature: Feature {
         Route(
             .post, "/channels/{channel}/uploads", "Begin an upload", access: .user,
             headers: ["Upload-Length": .range(0, 1 << 32), "Upload-Metadata?": .string(0, Tus.metadataLimit)],
-            responses: [201: .resumableUpload]
+            responses: [201: .resumableUpload], needs: [.sendMessages, .attachFiles], errors: [910_002, 910_152],
+            notes: "`Location` has the upload's URL. `Upload-Metadata` may give a `filename` and a `filetype`."
         ) { try await create($0) }
-        Route(.get, path, "Get an upload", access: .user, response: .resumableUpload) { try await show($0) }
-        Route(.patch, path, "Continue an upload", access: .user, headers: ["Upload-Offset": .range(0, 1 << 32)]) {
+        Route(
+            .get, path, "Get an upload", access: .user, response: .resumableUpload, errors: [910_150],
+            notes: "HEAD also stops a running PATCH, and gives the offset in `Upload-Offset`."
+        ) { try await show($0) }
+        Route(
+            .patch, path, "Continue an upload", access: .user, headers: ["Upload-Offset": .range(0, 1 << 32)],
+            errors: [910_150, 910_151, 910_153],
+            notes: """
+                The body has the type `application/offset+octet-stream`. If the connection breaks, or the body goes
+                beyond `Upload-Length`, what was stored is kept.
+                """
+        ) {
             try await append($0)
         }
-        Route(.delete, path, "Cancel an upload", access: .user) { request in
+        Route(.delete, path, "Cancel an upload", access: .user, errors: [910_150]) { request in
             try await store.rows.delete([find(request).id])
             return .noContent
         }
@@ -108,8 +119,10 @@ public struct UploadFeature: Feature {
 }
 
 extension APIError {
+    /// It has expired, was sent or cancelled, or is somebody else's.
     fileprivate static let unknownUpload = APIError(status: 404, code: 910_150, message: "Unknown Upload")
 
+    /// A later HEAD or PATCH also ends a running request in this way.
     fileprivate static func wrongOffset(expected: Int) -> APIError {
         APIError(status: 409, code: 910_151, message: "Upload-Offset must be \(expected).")
     }

@@ -10,9 +10,16 @@ struct MentionRoutes {
         Route(
             .get, "/users/@me/mentions", "List recent mentions", access: .person,
             query: ["limit?": .range(1, 100), "before?": .id, "guild_id?": .id, "everyone?": .bool, "roles?": .bool],
-            response: .list(.message)
+            response: .list(.message),
+            notes: """
+                It lists those in guilds of the last 30 days, the newest first, 25 by default. `everyone=false` and
+                `roles=false` leave out those kinds.
+                """
         ) { try await list($0) }
-        Route(.delete, "/users/@me/mentions/{message}", "Dismiss a recent mention", access: .person) {
+        Route(
+            .delete, "/users/@me/mentions/{message}", "Dismiss a recent mention", access: .person,
+            notes: "Up to 2,000 dismissals are remembered."
+        ) {
             try await services.perform(.dismissMention($0.id("message")), $0)
         }
     }

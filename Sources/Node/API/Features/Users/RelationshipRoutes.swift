@@ -11,7 +11,7 @@ struct RelationshipRoutes {
         }
         Route(
             .post, "/users/@me/relationships", "Ask for friendship by name", access: .person, limit: .friendRequest,
-            body: ["username": .string(2, 32)]
+            body: ["username": .string(2, 32)], errors: [30002, 80000, 80001, 80003, 80004]
         ) { request in
             let body = try await request.json()
             guard let name = body["username"]?.stringValue, !name.isEmpty else {
@@ -25,7 +25,8 @@ struct RelationshipRoutes {
         }
         Route(
             .put, "/users/@me/relationships/{user}", "Befriend or block a user", access: .person, limit: .friendRequest,
-            body: ["type?": .choice(1, 2)]
+            body: ["type?": .choice(1, 2)], errors: [30002, 80000, 80001, 80003],
+            notes: "Type 1, the default, asks or accepts. Type 2 blocks."
         ) { request in
             try await services.perform(.setRelationship(request.id("user")), request, body: request.json())
         }

@@ -18,7 +18,7 @@ struct SavedMessageRoutes {
                     "message": .message,
                 ]),
                 "has_more": .bool,
-            ]
+            ], notes: "The last saved comes first, 25 by default. `before` is a `saved_at`."
         ) { try await list($0) }
         Route(
             .get, "/users/@me/saved-messages/ids", "List the ids of bookmarked messages", access: .person,
@@ -28,7 +28,8 @@ struct SavedMessageRoutes {
         }
         Route(
             .put, "/users/@me/saved-messages/{channel}/{message}", "Bookmark a message", access: .person,
-            body: ["due_at?": .nullable(.time)]
+            body: ["due_at?": .nullable(.time)], errors: [30074],
+            notes: "`due_at` sets or moves a reminder. Null ends that, and keeps the bookmark."
         ) {
             try await save($0)
         }

@@ -26,7 +26,11 @@ public struct UserFeature: Feature {
                 "banner?": .imageData, "bio?": .nullable(.string(0, 190)), "pronouns?": .nullable(.string(0, 40)),
                 "accent_color?": .nullable(.colour), "email?": .nullable(.string(3, 254)), "password?": .text,
                 "new_password?": .password, "code?": .text, "passkey?": .object,
-            ], response: .ownUser
+            ], response: .ownUser, errors: [60008],
+            notes: """
+                A bot can change only its username, avatar and banner. `new_password` and `email` need `password`, and
+                any second factor.
+                """
         ) { request in
             let body = try await services.body(of: request, pictures: ["avatar", "banner"])
             guard let accounts = services.accounts, try !request.caller.isBot else {
@@ -42,7 +46,8 @@ public struct UserFeature: Feature {
         }
         Route(
             .get, "/users/{user}/profile", "Get a profile", access: .person, segments: ["user": .idOrMe],
-            query: ["with_mutual_guilds?": .bool, "with_mutual_friends?": .bool, "guild_id?": .id], response: .profile
+            query: ["with_mutual_guilds?": .bool, "with_mutual_friends?": .bool, "guild_id?": .id], response: .profile,
+            notes: "`connected_accounts` and `badges` are always empty, and `premium_type` is 0."
         ) { try await profile($0) }
         Route(
             .get, "/users/@me/guilds", "List own guilds", access: .user, scope: .guilds,
@@ -54,7 +59,7 @@ public struct UserFeature: Feature {
         }
         Route(
             .get, "/users/@me/guilds/{guild}/member", "Get the own member", access: .user, scope: .readMembers,
-            response: .member
+            response: .member, notes: "An OAuth2 token gets 10004 if its person is no member."
         ) { request in
             do {
                 return try await services.perform(.member(request.caller.userID), on: request.id("guild"), request)
@@ -66,12 +71,16 @@ public struct UserFeature: Feature {
         Route(.get, "/users/@me/settings", "Get settings", access: .person, response: .settings) {
             try await services.perform(.settings, $0)
         }
-        Route(.patch, "/users/@me/settings", "Change settings", access: .person, body: .settings, response: .settings) {
+        Route(
+            .patch, "/users/@me/settings", "Change settings", access: .person, body: .settings, response: .settings,
+            notes: "It merges one level deep."
+        ) {
             try await services.perform(.updateSettings, $0, body: $0.json())
         }
         Route(
             .patch, "/users/@me/guilds/{guild}/settings", "Change notification settings", access: .person,
-            segments: ["guild": .idOrMe], body: .guildSettings, response: .guildSettings
+            segments: ["guild": .idOrMe], body: .guildSettings, response: .guildSettings,
+            notes: "The guild `@me` stands for DMs. Clients act on these settings, but `mention_count` ignores them."
         ) { request in
             let guild = try request.text("guild") == "@me" ? .directMessages : request.id("guild")
             return try await services.perform(.updateGuildSettings(guild), request, body: request.json())
@@ -83,7 +92,8 @@ public struct UserFeature: Feature {
             try await services.perform(.note(request.id("user")), request)
         }
         Route(
-            .put, "/users/@me/notes/{user}", "Set a note", access: .person, body: ["note?": .nullable(.string(0, 256))]
+            .put, "/users/@me/notes/{user}", "Set a note", access: .person, body: ["note?": .nullable(.string(0, 256))],
+            notes: "A person has at most 5,000 notes."
         ) { request in
             try await services.perform(.setNote(request.id("user")), request, body: request.json())
         }

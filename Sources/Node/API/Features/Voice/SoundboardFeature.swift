@@ -17,21 +17,30 @@ public struct SoundboardFeature: Feature {
         Route(
             .get, "/guilds/{guild}/soundboard-sounds", "List sounds", access: .user, response: ["items": .list(.sound)]
         ) { try await perform(.list, $0.id("guild"), $0) }
-        Route(.get, "/guilds/{guild}/soundboard-sounds/{sound}", "Get a sound", access: .user, response: .sound) {
+        Route(
+            .get, "/guilds/{guild}/soundboard-sounds/{sound}", "Get a sound", access: .user, response: .sound,
+            errors: [10097]
+        ) {
             try await perform(.get, $0.id("sound"), $0)
         }
         Route(
             .post, "/guilds/{guild}/soundboard-sounds", "Create a sound", access: .user, limit: .guildChange,
-            body: .newSound, responses: [201: .sound]
+            body: .newSound, responses: [201: .sound], errors: [30045],
+            notes: """
+                It needs CREATE_GUILD_EXPRESSIONS or MANAGE_GUILD_EXPRESSIONS. `sound` is a data URI of an MP3 file, or
+                of Opus or Vorbis in Ogg, with up to 512 KiB and 5.2 seconds.
+                """
         ) { try await create($0) }
         Route(
             .patch, "/guilds/{guild}/soundboard-sounds/{sound}", "Change a sound", access: .user, limit: .guildChange,
-            body: .soundEdit, response: .sound
+            body: .soundEdit, response: .sound, errors: [10097],
+            notes: "It needs MANAGE_GUILD_EXPRESSIONS, or CREATE_GUILD_EXPRESSIONS for one's own."
         ) { request in
             try await perform(.update, request.id("sound"), request, body: request.json())
         }
         Route(
-            .delete, "/guilds/{guild}/soundboard-sounds/{sound}", "Delete a sound", access: .user, limit: .guildChange
+            .delete, "/guilds/{guild}/soundboard-sounds/{sound}", "Delete a sound", access: .user, limit: .guildChange,
+            errors: [10097], notes: "It needs MANAGE_GUILD_EXPRESSIONS, or CREATE_GUILD_EXPRESSIONS for one's own."
         ) { request in
             let id = try request.id("sound")
             let response = try await perform(.delete, id, request)
@@ -40,7 +49,12 @@ public struct SoundboardFeature: Feature {
         }
         Route(
             .post, "/channels/{channel}/send-soundboard-sound", "Play a sound", access: .user, limit: .soundboard,
-            body: ["sound_id": .id, "source_guild_id?": .nullable(.id)]
+            body: ["sound_id": .id, "source_guild_id?": .nullable(.id)], needs: [.speak, .useSoundboard],
+            errors: [10097, 50024, 50167, 50168],
+            notes: """
+                Another guild's sound also needs USE_EXTERNAL_SOUNDS, and a membership there. Stages and calls have no
+                soundboard.
+                """
         ) { try await play($0) }
     }
 

@@ -20,16 +20,30 @@ public struct StreamKeyFeature: Feature {
     public var routes: [Route] {
         Route(
             .post, "/channels/{channel}/stream-key", "Let one's stream key stream into a call", access: .person,
-            limit: .applicationCreate, body: ["reset?": .bool], response: ["url": .text, "token": .text]
+            limit: .applicationCreate, body: ["reset?": .bool], response: ["url": .text, "token": .text],
+            errors: [40032, 50100],
+            notes: """
+                The caller must be in the call, with STREAM. `reset` replaces the key, and stops its stream.
+                """
         ) { try await allow($0) }
-        Route(.delete, "/channels/{channel}/encoder", "Stop streaming from an encoder", access: .person) { request in
+        Route(
+            .delete, "/channels/{channel}/encoder", "Stop streaming from an encoder", access: .person, errors: [40032],
+            notes: "The encoder is no longer allowed."
+        ) { request in
             try await services.perform(.encoder(.disallow), on: request.id("channel"), request)
         }
         Route(
             .post, "/whip", "Start a WHIP stream", access: .anyone, limit: .search, responses: [201: .text],
-            mediaType: WHIP.mediaType
+            mediaType: WHIP.mediaType, errors: [30101, 40101, 40102, 40103, 40104, 50100, 50101, 50102],
+            notes: """
+                It takes the stream key as `Authorization: Bearer`, and an `application/sdp` offer of up to 32 KiB.
+                `Location` has the stream's path. A person can make 20 offers a minute. Pages of any origin may call it.
+                """
         ) { try await start($0) }
-        Route(.delete, "/whip/{stream}", "End a WHIP stream", access: .anyone, limit: .search, responses: [200: nil]) {
+        Route(
+            .delete, "/whip/{stream}", "End a WHIP stream", access: .anyone, limit: .search, responses: [200: nil],
+            errors: [10049, 40101], notes: "It takes the stream key. The encoder stays allowed."
+        ) {
             request in
             let (key, _) = try await key(of: request)
             _ = try await perform(.stop, key, ["stream_id": JSON(request.id("stream"))])
@@ -38,7 +52,10 @@ public struct StreamKeyFeature: Feature {
         // RFC 9725 (4.1) asks for these two.
         Route(.get, "/whip", "Check the WHIP endpoint", access: .anyone) { _ in .noContent }
         Route(.get, "/whip/{stream}", "Check a WHIP stream", access: .anyone) { _ in .noContent }
-        Route(.patch, "/whip/{stream}", "Refuse an ICE update of a WHIP stream", access: .anyone) { _ in
+        Route(
+            .patch, "/whip/{stream}", "Refuse an ICE update of a WHIP stream", access: .anyone,
+            notes: "It always answers 405, because the server needs no candidates and does not restart ICE."
+        ) { _ in
             var response = APIResponse.refusal(.noICEUpdates)
             response.headers[.allow] = "GET, HEAD, DELETE, OPTIONS"
             return response

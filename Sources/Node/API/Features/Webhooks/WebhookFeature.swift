@@ -25,10 +25,12 @@ public struct WebhookFeature: Feature {
     public var routes: [Route] {
         Route(
             .post, "/channels/{channel}/webhooks", "Create a webhook", access: .user, limit: .guildChange,
-            body: ["name": .string(1, 80), "avatar?": .imageData], response: .webhook
+            body: ["name": .string(1, 80), "avatar?": .imageData], response: .webhook, needs: .manageWebhooks,
+            errors: [30007, 30058]
         ) { try await create($0) }
         Route(
-            .get, "/channels/{channel}/webhooks", "List a channel's webhooks", access: .user, response: .list(.webhook)
+            .get, "/channels/{channel}/webhooks", "List a channel's webhooks", access: .user, response: .list(.webhook),
+            needs: .manageWebhooks
         ) { request in
             let channel = try request.id("channel")
             guard let guild = try await services.owners.guild(of: channel) else {
@@ -39,7 +41,8 @@ public struct WebhookFeature: Feature {
             return try await respond(webhooks.list(in: guild).filter { $0.channelID == channel })
         }
         Route(
-            .get, "/guilds/{guild}/webhooks", "List a guild's webhooks", access: .user, response: .list(.webhook)
+            .get, "/guilds/{guild}/webhooks", "List a guild's webhooks", access: .user, response: .list(.webhook),
+            needs: .manageWebhooks, notes: "It lists only those of the channels where the caller has that permission."
         ) { request in
             let guild = try request.id("guild")
             let access = try await services.access(of: request.caller.userID, in: guild, channels: .all)
@@ -50,28 +53,41 @@ public struct WebhookFeature: Feature {
                     access.channels[$0.channelID]?.contains(.manageWebhooks) == true
                 })
         }
-        Route(.get, "/webhooks/{webhook}", "Get a webhook", access: .user, response: .webhook) {
+        Route(
+            .get, "/webhooks/{webhook}", "Get a webhook", access: .user, response: .webhook,
+            notes: "It needs MANAGE_WEBHOOKS in its channel, unless it is the calling bot's."
+        ) {
             try await respond(find($0, toRead: true), to: $0)
         }
         Route(
             .patch, "/webhooks/{webhook}", "Change a webhook", access: .user, limit: .guildChange,
-            body: ["name?": .string(1, 80), "avatar?": .imageData, "channel_id?": .id], response: .webhook
+            body: ["name?": .string(1, 80), "avatar?": .imageData, "channel_id?": .id], response: .webhook,
+            needs: .manageWebhooks, errors: [30007]
         ) { try await update($0) }
-        Route(.delete, "/webhooks/{webhook}", "Delete a webhook", access: .user, limit: .guildChange) {
+        Route(
+            .delete, "/webhooks/{webhook}", "Delete a webhook", access: .user, limit: .guildChange,
+            needs: .manageWebhooks
+        ) {
             try await delete($0)
         }
-        Route(.get, "/webhooks/{webhook}/{token}", "Get a webhook by token", access: .anyone, response: .webhook) {
+        Route(
+            .get, "/webhooks/{webhook}/{token}", "Get a webhook by token", access: .anyone, response: .webhook,
+            errors: [50027, 910_190]
+        ) {
             try await respond(find($0, toRead: true), to: $0)
         }
         Route(
             .patch, "/webhooks/{webhook}/{token}", "Change a webhook by token", access: .anyone, limit: .guildChange,
-            body: ["name?": .string(1, 80), "avatar?": .imageData], response: .webhook
+            body: ["name?": .string(1, 80), "avatar?": .imageData], response: .webhook, errors: [50027, 910_190],
+            notes: "It makes no audit entry."
         ) { try await update($0) }
-        Route(.delete, "/webhooks/{webhook}/{token}", "Delete a webhook by token", access: .anyone, limit: .guildChange)
-        { try await delete($0) }
+        Route(
+            .delete, "/webhooks/{webhook}/{token}", "Delete a webhook by token", access: .anyone, limit: .guildChange,
+            errors: [50027, 910_190], notes: "It makes no audit entry."
+        ) { try await delete($0) }
         Route(
             .post, "/guilds/{guild}/webhooks/{webhook}/token", "Give a webhook a new token", access: .user,
-            limit: .guildChange, response: ["url": .link]
+            limit: .guildChange, response: ["url": .link], needs: .manageWebhooks
         ) { request in
             let (id, token) = (try request.id("webhook"), Self.drawToken())
             _ = try await services.guildReply(

@@ -43,21 +43,27 @@ struct WebhookMessageRoutes: Sendable {
                     "username?": .string(1, 80), "avatar_url?": .link, "thread_name?": .string(1, 100),
                     "applied_tags?": .appliedTags,
                 ]), takesFiles: true,
-            responses: [200: .message, 204: nil]
+            responses: [200: .message, 204: nil], errors: [50006, 50027, 220_001, 910_190],
+            notes: """
+                Without `wait`, the 204 still comes after the commit. A follow-up has an application's id and an
+                interaction's token in the path, and always returns its message.
+                """
         ) { try await respond(.send, $0) }
         Route(
             .get, "/webhooks/{webhook}/{token}/messages/{message}", "Get a webhook's message", access: .anyone,
-            segments: ["message": .idOrOriginal], query: ["thread_id?": .id], response: .message
+            segments: ["message": .idOrOriginal], query: ["thread_id?": .id], response: .message,
+            errors: [50027, 910_190]
         ) { try await respond(.get, $0) }
         Route(
             .patch, "/webhooks/{webhook}/{token}/messages/{message}", "Edit a webhook's message", access: .anyone,
             limit: .messageChange, segments: ["message": .idOrOriginal],
             query: ["thread_id?": .id, "with_components?": .bool], body: .messageEdit, takesFiles: true,
-            response: .message
+            response: .message, errors: [50027, 910_190]
         ) { try await respond(.edit, $0) }
         Route(
             .delete, "/webhooks/{webhook}/{token}/messages/{message}", "Delete a webhook's message", access: .anyone,
-            limit: .messageChange, segments: ["message": .idOrOriginal], query: ["thread_id?": .id]
+            limit: .messageChange, segments: ["message": .idOrOriginal], query: ["thread_id?": .id],
+            errors: [50027, 910_190]
         ) { try await respond(.delete, $0) }
         Route(
             .post, "/webhooks/{webhook}/{token}/slack", "Send a Slack message", access: .anyone, limit: .messageCreate,
@@ -65,12 +71,13 @@ struct WebhookMessageRoutes: Sendable {
             body: [
                 "text?": .string(0, 40000), "username?": .text, "icon_url?": .text,
                 "attachments?": .list(.slackAttachment, 0, 100), "blocks?": .list(.object, 0, 50),
-            ], response: .text, mediaType: "text/plain"
+            ], response: .text, mediaType: "text/plain", errors: [50027, 910_190], notes: "It returns `ok`."
         ) { try await slack($0) }
         Route(
             .post, "/webhooks/{webhook}/{token}/github", "Deliver a GitHub event", access: .anyone,
             limit: .gitHubDelivery, query: ["thread_id?": .id], headers: ["X-GitHub-Event": .text],
-            body: ["action?": .text, "repository?": .object, "sender?": .object]
+            body: ["action?": .text, "repository?": .object, "sender?": .object], errors: [50027, 910_190],
+            notes: "It checks no signature, and also returns 204 for events that it does not show."
         ) { try await gitHub($0) }
     }
 

@@ -32,11 +32,12 @@ extension Route {
     init(
         _ method: HTTPRequest.Method, _ path: String, _ summary: String, access: Access, limit: RateLimitBucket? = nil,
         query: Schema? = nil, body: Schema? = nil, takesFiles: Bool = false, response: Schema? = nil,
-        calling services: Services, handler: @escaping LoopHandler
+        needs: Permissions? = nil, errors: [Int]? = nil, notes: String? = nil, calling services: Services,
+        handler: @escaping LoopHandler
     ) {
         self.init(
             method, path, summary, access: access, limit: limit, query: query, body: body, takesFiles: takesFiles,
-            response: response
+            response: response, needs: needs, errors: errors, notes: notes
         ) { try await services.answer(handler($0), $0) }
         loopHandler = handler
     }

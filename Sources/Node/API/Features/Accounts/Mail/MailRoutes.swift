@@ -15,7 +15,13 @@ struct MailRoutes {
     }
 
     @RouteBuilder var routes: [Route] {
-        Route(.post, "/auth/verify/resend", "Ask for a verification mail", access: .person) { request in
+        Route(
+            .post, "/auth/verify/resend", "Ask for a verification mail", access: .person,
+            notes: """
+                The link is valid for a day. A permanent refusal by the mail server gets 424, and a temporary failure is
+                retried.
+                """
+        ) { request in
             guard let user = try await Users(system.database).find(request.caller.userID) else {
                 throw APIError.unauthorized
             }
@@ -23,7 +29,8 @@ struct MailRoutes {
             return .noContent
         }
         Route(
-            .post, "/auth/verify", "Verify the mail address", access: .anyone, limit: .login, body: ["token": .text]
+            .post, "/auth/verify", "Verify the mail address", access: .anyone, limit: .login, body: ["token": .text],
+            errors: [50014], notes: "Another account's verified address gets the form error EMAIL_ALREADY_REGISTERED."
         ) { request in
             let token = try FormReader.only("token", of: await request.json())
             // It grants nothing, so it may be opened twice: by a mail scanner and by the person.
@@ -35,7 +42,10 @@ struct MailRoutes {
             return .noContent
         }
         Route(
-            .post, "/auth/forgot", "Ask for a password reset", access: .anyone, limit: .login, body: ["login": .text]
+            .post, "/auth/forgot", "Ask for a password reset", access: .anyone, limit: .login, body: ["login": .text],
+            notes: """
+                The link is valid for an hour, and goes only to a verified address. An unknown account gets 204 too.
+                """
         ) { request in
             let login = try FormReader.only("login", of: await request.json(limit: 4 << 10))
             guard try mail.enqueue(.reset(login: login)) else { throw APIError.rateLimited(retryAfter: 60) }
@@ -43,7 +53,8 @@ struct MailRoutes {
         }
         Route(
             .post, "/auth/reset", "Reset the password", access: .anyone, limit: .login,
-            body: ["token": .text, "password": .password]
+            body: ["token": .text, "password": .password], errors: [50014],
+            notes: "It also takes the account back, and logs nobody in."
         ) { request in
             var form = FormReader(try await request.json())
             let (token, password) = (form.required("token"), form.required("password", RegistrationForm.readPassword))

@@ -14,7 +14,7 @@ struct OpenIDRoutes {
     @RouteBuilder var routes: [Route] {
         Route(
             .post, "/auth/oidc/start", "Start an OpenID sign-in", access: .anyone, limit: .login,
-            response: ["url": .text]
+            response: ["url": .text], notes: "A cookie ties the flow to the browser for 10 minutes."
         ) { request in
             try system.refuseForeignOrigin(request)
             return try await start(.signIn())
@@ -22,7 +22,9 @@ struct OpenIDRoutes {
         Route(
             .post, "/auth/oidc/finish", "Finish an OpenID sign-in", access: .anyone, limit: .login,
             body: ["code": .text, "state": .text, "return_token?": .bool],
-            response: .either(.session, .secondFactorNeeded, ["oidc_ticket": .text, "name": .text], ["linked": .bool])
+            response: .either(.session, .secondFactorNeeded, ["oidc_ticket": .text, "name": .text], ["linked": .bool]),
+            errors: [50014],
+            notes: "A new person gets an `oidc_ticket` for registering. Another account's identity gets 409."
         ) { request in
             try system.refuseForeignOrigin(request)
             var response = try await finish(request)
@@ -40,7 +42,8 @@ struct OpenIDRoutes {
             return try await start(.link(ticket: ticket))
         }
         Route(
-            .post, "/users/@me/oidc/unlink", "Unlink the OpenID identity", access: .person, body: .confirmation
+            .post, "/users/@me/oidc/unlink", "Unlink the OpenID identity", access: .person, body: .confirmation,
+            notes: "An account without a password gets 409."
         ) { request in
             try await system.unlink(home: false, request)
             return .noContent

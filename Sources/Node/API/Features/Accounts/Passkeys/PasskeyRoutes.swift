@@ -11,15 +11,18 @@ struct PasskeyRoutes {
     @RouteBuilder var routes: [Route] {
         Route(
             .post, "/auth/passkey/start", "Start a login with a passkey", access: .anyone, limit: .login,
-            body: ["ticket?": .text], response: .passkeyOptions
+            body: ["ticket?": .text], response: .passkeyOptions,
+            notes: "`ticket` is that of a login's first step. A server without a `passkey_origin` answers 404."
         ) { try await startLogin($0) }
         Route(
             .post, "/auth/passkey/finish", "Finish a login with a passkey", access: .anyone, limit: .login,
-            body: ["passkey": .object, "ticket?": .text, "return_token?": .bool], response: .session
+            body: ["passkey": .object, "ticket?": .text, "return_token?": .bool], response: .session,
+            errors: [50014, 910_070, 910_071, 910_072]
         ) { try await finishLogin($0) }
         Route(
             .post, "/users/@me/mfa/passkey", "Start confirming a change with a passkey", access: .person,
-            response: .passkeyOptions
+            response: .passkeyOptions, errors: [910_070],
+            notes: "The signed `passkey` replaces `code` wherever that confirms a change."
         ) { request in
             .secret(try await passkeys.options(.passkeyConfirmation, of: request.caller.userID))
         }
@@ -28,18 +31,23 @@ struct PasskeyRoutes {
         }
         Route(
             .post, "/users/@me/mfa/passkey/new", "Start adding a passkey", access: .person,
-            body: .all(.confirmation, .secondFactor), response: .passkeyOptions
+            body: .all(.confirmation, .secondFactor), response: .passkeyOptions, errors: [60008, 910_073],
+            notes: "An account with a second factor also sends `code` or `passkey`."
         ) { try await startAdding($0) }
         Route(
             .post, "/users/@me/passkeys", "Add a passkey", access: .person,
             body: ["name": .string(1, 64), "passkey": .object, "keep_sharing?": .bool],
-            response: .all(.passkey, .recoveryCodes)
+            response: .all(.passkey, .recoveryCodes), errors: [910_071, 910_073],
+            notes: "`backup_codes` is empty unless this is the first second factor."
         ) { try await add($0) }
         Route(
             .patch, "/users/@me/passkeys/{passkey}", "Rename a passkey", access: .person,
-            body: ["name": .string(1, 64)], response: .passkey
+            body: ["name": .string(1, 64)], response: .passkey, errors: [910_070]
         ) { try await rename($0) }
-        Route(.post, "/users/@me/passkeys/{passkey}/delete", "Remove a passkey", access: .person, body: .secondFactor) {
+        Route(
+            .post, "/users/@me/passkeys/{passkey}/delete", "Remove a passkey", access: .person, body: .secondFactor,
+            errors: [60008, 910_070]
+        ) {
             try await remove($0)
         }
     }

@@ -115,6 +115,7 @@ struct PasskeyService: Sendable {
 extension APIError {
     static let noPasskeys = APIError(
         status: 404, code: 0, message: "Passkeys need a public_url with https and a host name.")
+    /// It may be somebody else's.
     static let unknownPasskey = APIError(status: 404, code: 910_070, message: "Unknown Passkey")
     static func badPasskey(_ reason: String) -> APIError {
         APIError(status: 400, code: 910_071, message: "The passkey was refused. \(reason)")

@@ -13,7 +13,13 @@ struct PersonalTokenRoutes {
     private var store: Logins { Logins(system.database) }
 
     @RouteBuilder var routes: [Route] {
-        Route(.get, "/users/@me/tokens", "List personal tokens", access: .person, response: .list(.personalToken)) {
+        Route(
+            .get, "/users/@me/tokens", "List personal tokens", access: .person, response: .list(.personalToken),
+            notes: """
+                The oldest comes first. `last_used_at` follows requests and new gateway connections, up to five minutes
+                late.
+                """
+        ) {
             .secret(.array(try await store.personalTokens(of: $0.caller.userID)))
         }
         Route(
@@ -21,9 +27,15 @@ struct PersonalTokenRoutes {
             body: .all(
                 ["name": .string(1, 64), "access?": .tokenAccess, "expires_at?": .nullable(.time)], .confirmation,
                 .secondFactor),
-            response: .all(.personalToken, ["token": .text])
+            response: .all(.personalToken, ["token": .text]), errors: [60008, 910_092],
+            notes: """
+                An account with a second factor also sends `code` or `passkey`. Without `expires_at`, the token does not
+                expire.
+                """
         ) { try await create($0) }
-        Route(.delete, "/users/@me/tokens/{login}", "Revoke a personal token", access: .person) { try await revoke($0) }
+        Route(.delete, "/users/@me/tokens/{login}", "Revoke a personal token", access: .person, errors: [910_091]) {
+            try await revoke($0)
+        }
     }
 
     /// A token outlasts the login that made it, so making one takes all that a login takes.
@@ -90,6 +102,7 @@ extension APIRequest {
 }
 
 extension APIError {
+    /// It may be somebody else's.
     fileprivate static let unknownPersonalToken = APIError(status: 404, code: 910_091, message: "Unknown Token")
     fileprivate static let tooManyTokens = APIError(
         status: 400, code: 910_092, message: "Maximum number of personal tokens reached (\(PersonalTokenRoutes.limit))")

@@ -8,7 +8,7 @@ struct SecondFactorRoutes {
     @RouteBuilder var routes: [Route] {
         Route(
             .post, "/auth/mfa/totp", "Give the second factor", access: .anyone, limit: .login,
-            body: ["ticket": .text, "code": .text, "return_token?": .bool], response: .session
+            body: ["ticket": .text, "code": .text, "return_token?": .bool], response: .session, errors: [50014, 60008]
         ) { try await logIn($0) }
         Route(
             .post, "/users/@me/mfa/totp/enable", "Enable TOTP", access: .person,
@@ -16,7 +16,8 @@ struct SecondFactorRoutes {
                 "secret": .text, "code": .text, "password?": .text, "passkey?": .object, "backup_code?": .text,
                 "keep_sharing?": .bool,
             ],
-            response: .recoveryCodes
+            response: .recoveryCodes, errors: [60001, 60005, 60008],
+            notes: "An account with passkeys also sends `passkey` or `backup_code`."
         ) { request in
             let body = try await request.json()
             var form = FormReader(body)
@@ -30,14 +31,17 @@ struct SecondFactorRoutes {
                     secret: secret, code: code, proof: proof, keepsSharing: keepsSharing, for: request.caller,
                     owners: owners))
         }
-        Route(.post, "/users/@me/mfa/totp/disable", "Disable TOTP", access: .person, body: .secondFactor) { request in
+        Route(
+            .post, "/users/@me/mfa/totp/disable", "Disable TOTP", access: .person, body: .secondFactor,
+            errors: [60002, 60008], notes: "Passkeys stay."
+        ) { request in
             try await spendProof(of: request)
             try await system.secondFactor.removeApp(of: request.caller.userID, owners: owners)
             return .noContent
         }
         Route(
             .post, "/users/@me/mfa/codes", "Renew recovery codes", access: .person, body: .secondFactor,
-            response: .recoveryCodes
+            response: .recoveryCodes, errors: [60002, 60008], notes: "The former codes stop working."
         ) { request in
             try await spendProof(of: request)
             return respond(try await system.secondFactor.renewRecoveryCodes(of: request.caller.userID))

@@ -169,5 +169,6 @@ extension APIError {
     static let noSecondFactor = APIError(status: 400, code: 60002, message: "Two-factor authentication is off.")
     static let badSecondFactorSecret = APIError(
         status: 400, code: 60005, message: "The secret must be 26 to 64 characters of base 32.")
+    /// The code is missing or wrong.
     static let wrongCode = APIError(status: 400, code: 60008, message: "Invalid two-factor code")
 }
