@@ -94,7 +94,6 @@ extension APIError {
     public static let unknownMember = APIError(status: 404, code: 10007, message: "Unknown Member")
     public static let unknownMessage = APIError(status: 404, code: 10008, message: "Unknown Message")
     public static let unknownOverwrite = APIError(status: 404, code: 10009, message: "Unknown Overwrite")
-    public static let unknownProvider = APIError(status: 404, code: 10010, message: "Unknown Provider")
     public static let unknownRole = APIError(status: 404, code: 10011, message: "Unknown Role")
     public static let unknownUser = APIError(status: 404, code: 10013, message: "Unknown User")
     public static let unknownEmoji = APIError(status: 404, code: 10014, message: "Unknown Emoji")

@@ -11,7 +11,7 @@ const pages: Readonly<Record<string, HelpPath>> = {
   bulk: "/help/operating/administration.html#a-wave-of-accounts",
   addresses: "/help/operating/administration.html#banned-addresses",
   plugins: "/help/plugins/sharing.html#installing-or-updating-one",
-  settings: "/help/operating/configuration.html#keys",
+  settings: "/help/reference/configuration.html",
 };
 
 /** The manual's page for a page of the administration. */
