@@ -83,6 +83,41 @@ struct SchemaTests {
         }
     }
 
+    @Test func aDeletedAccountLosesItsRowsWithThreeTriggers() async throws {
+        let rows = [
+            "administrators (user_id)": "id", "account_locks (user_id, reason)": "id, ''",
+            "file_quotas (user_id, bytes)": "id, 1", "server_notices (user_id, id, text)": "id, id, ''",
+            "account_origins (user_id)": "id", "guild_creators (user_id)": "id",
+            "notes (user_id, other_id, note)": "id, 9, ''",
+            "scheduled_messages (id, user_id, channel_id, send_at, body)": "id, id, 9, now(), ''",
+            "pending_reminders (user_id, subject_id, kind, scope_id, due_at, due)": "id, 9, 0, 9, now(), now()",
+            "home_logins (user_id, hash, issuer)": "id, int8send(id), ''",
+            "remote_logins (user_id, hash, token, origin, login_id)": "id, int8send(id), '', '', id",
+            "plugin_posts (user_id, guild_id, channel_id, bot_id, created_at)": "id, 9, 9, 9, now()",
+            "overwrites (target_id, guild_id, channel_id, target_kind, allow_bits, deny_bits)": "id, 9, 9, 1, 0, 0",
+        ]
+        try await withDatabase { database in
+            _ = try await texts(
+                "INSERT INTO users (id, is_bot, username, discriminator, created_at) SELECT n, false, 'u' || n, '0', now() FROM generate_series(1, 2) n",
+                in: database)
+            for (table, values) in rows {
+                _ = try await texts("INSERT INTO \(table) SELECT \(values) FROM users WHERE id < 3", in: database)
+            }
+            try await database.run(.updateUser(User(id: UserID(1), username: "Deleted User 7")))
+            try await database.run(.forgetPerson(UserID(1)))
+            for words in rows.keys.map({ $0.split { " (,)".contains($0) } }) {
+                let column = words.contains("user_id") ? "user_id" : "target_id"
+                let left = try await texts("SELECT \(column)::text FROM \(words[0]) WHERE \(column) > 0", in: database)
+                #expect(left == ["2"], "\(words[0])")
+            }
+            #expect(try await texts("SELECT is_username_reserved('u1')::text", in: database) == ["true"])
+            let triggers = try await texts(
+                "SELECT tgname::text FROM pg_trigger WHERE pg_get_triggerdef(oid) ~ 'is_deleted_person|ON public.applications .*forget_'",
+                in: database)
+            #expect(triggers.count == 3)
+        }
+    }
+
     @Test func aCopyEndsEveryKindOfToken() async throws {
         let kept = [
             // People chose them, or other services issued them.

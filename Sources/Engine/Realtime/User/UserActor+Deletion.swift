@@ -64,10 +64,7 @@ extension UserActor {
             bound *= 10
             let left = user.deleted(number: .random(in: 1..<bound))
             let statements: [Statement] =
-                [
-                    .updateUser(left), .forgetPerson(userID),
-                    .setSettings(settings, userID: userID),
-                ] + PersonalTable.allCases.map { $0.forgetting(userID) }
+                [.updateUser(left), .forgetPerson(userID), .setSettings(settings, userID: userID)]
                 + (notices.isEmpty ? [] : [.insertOutbox(notices)])
             switch await outcome(of: statements, record) {
             case .refused(.constraint("users_username_key", _)): continue

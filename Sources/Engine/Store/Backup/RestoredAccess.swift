@@ -113,8 +113,7 @@ package struct RestoredAccess: Sendable {
     /// What the deletion of an account does besides its triggers.
     private func forgetting() async throws(StoreError) -> [Statement] {
         try await restored.run(Statement(restoring: RestoreRule.deletedAccounts), timeout: ReplacedRows.timeout)
-            .list { try $0.id(0) }
-            .flatMap { id in [.forgetPerson(id)] + PersonalTable.allCases.map { $0.forgetting(id) } }
+            .list { try $0.id(0) }.map(Statement.forgetPerson)
     }
 
     private static func plan(_ table: Table, _ rows: ReplacedRows, unreadable: [SealedColumn])

@@ -28,9 +28,7 @@ extension Table {
             "thread_members", guild: .purge("thread_id"), account: .onLeaving, export: .omitted,
             restore: .grant(
                 "members of threads", of: .channel("thread_id"), .made(at: "t.joined_at"), taking: ["only_follows"])),
-        Table(
-            "deleted_overwrites", guild: .cascade, account: .trigger("forget_in_deleted_items"), export: .omitted,
-            restore: .backup),
+        Table("deleted_overwrites", guild: .cascade, account: .alsoOfBots, export: .omitted, restore: .backup),
         Table(
             "channels", guild: .code("DeletedRows"), account: .shared, export: .both, files: .pictures(["icon"]),
             restore: .channels),
@@ -86,11 +84,9 @@ extension Table {
         Table(
             "bans", guild: .sweep("guild_id"), account: .shared, export: .guild,
             restore: .restriction("bans", of: .guild, .user)),
+        Table("overwrites", guild: .sweep("guild_id"), account: .alsoOfBots, export: .guild, restore: .overwrites),
         Table(
-            "overwrites", guild: .sweep("guild_id"), account: .trigger("forget_restrictions"), export: .guild,
-            restore: .overwrites),
-        Table(
-            "deleted_items", guild: .purge("guild_id"), account: .code("forget_in_deleted_items"), export: .omitted,
+            "deleted_items", guild: .purge("guild_id"), account: .alsoOfBots, export: .omitted,
             files: .pictures(["icon"]), restore: .backup),
         Table("restored_roles", guild: .cascade, account: .expire, export: .omitted, restore: .backup),
         Table("roles", guild: .purge("guild_id"), export: .guild, files: .pictures(["icon"]), restore: .roles),
@@ -101,7 +97,7 @@ extension Table {
             "former_pictures", guild: .purge("guild_id"), export: .omitted, files: .pictures(["picture"]),
             restore: .backup),
         Table(
-            "join_requests", guild: .purge("guild_id"), account: .trigger("forget_join_requests"), export: .person,
+            "join_requests", guild: .purge("guild_id"), account: .purge("user_id"), export: .person,
             restore: .grant("requests to join", of: .guild, .made(withID: "t.id"), taking: nil)),
         Table(
             "time_outs", guild: .purge("guild_id"), account: .expire, export: .guild,
@@ -113,7 +109,7 @@ extension Table {
             "removals", guild: .purge("guild_id"), account: .purge("user_id"), export: .omitted,
             restore: .restriction("removals that can be undone", of: .guild, .user)),
         Table(
-            "absent_mutes", guild: .purge("guild_id"), account: .trigger("forget_restrictions"), export: .omitted,
+            "absent_mutes", guild: .purge("guild_id"), account: .alsoOfBots, export: .omitted,
             restore: .restriction("mutes of former members", of: .guild, .user)),
         Table(
             "lost_nicknames", guild: .purge("guild_id"), account: .purge("user_id"), export: .omitted, restore: .backup),
@@ -130,16 +126,12 @@ extension Table {
             restore: .backup),
         Table("import_cursors", guild: .purge("guild_id"), export: .omitted, restore: .backup),
         Table("imports", guild: .purge("guild_id"), export: .omitted, restore: .backup),
-        Table(
-            "plugin_data", guild: .purge("guild_id"), account: .trigger("forget_plugin_data"), export: .guild,
-            restore: .backup),
-        Table(
-            "plugin_timers", guild: .purge("guild_id"), account: .trigger("forget_plugin_data"), export: .guild,
-            restore: .backup),
+        Table("plugin_data", guild: .purge("guild_id"), account: .alsoOfBots, export: .guild, restore: .backup),
+        Table("plugin_timers", guild: .purge("guild_id"), account: .alsoOfBots, export: .guild, restore: .backup),
         Table("plugin_joins", guild: .cascade, account: .cascade, export: .omitted, restore: .backup),
         Table("plugin_messages", guild: .cascade, export: .omitted, restore: .backup),
         Table(
-            "plugin_posts", guild: .purge("guild_id"), account: .code("PluginPosts"), export: .omitted, restore: .backup
+            "plugin_posts", guild: .purge("guild_id"), account: .run(withdrawPosts), export: .omitted, restore: .backup
         ),
         Table(
             "plugin_secrets", guild: .cascade, export: .omitted,
@@ -168,7 +160,7 @@ extension Table {
             restore: .restriction("suspended bots", of: .guild, .user("bot_id"))),
         Table("suspension_notices", guild: .cascade, export: .omitted, restore: .backup),
         Table(
-            "sponsor_reviews", guild: .expire, account: .expire, export: .omitted,
+            "sponsor_reviews", guild: .expire, account: .run(reviewSponsor), export: .omitted,
             restore: .restriction("pending suspensions", of: .guild, .user)),
         Table(
             "moderator_warnings", guild: .cascade, account: .purge("user_id"), export: .omitted,
@@ -223,11 +215,13 @@ extension Table {
             "home_tokens", account: .trigger("forget_home_token"), export: .omitted,
             restore: .current("home servers' tokens", of: .within("identities", "issuer", "subject"))),
         Table(
-            "remotes", account: .trigger("forget_remotes"), export: .person,
+            "remotes", account: .purge("user_id"), export: .person,
             restore: .grant("remote servers", of: .user, .made(at: "t.created_at"), taking: nil)),
-        Table("remote_logins", account: .expire, export: .omitted, restore: .restriction("logins on remote servers")),
         Table(
-            "home_logins", account: .trigger("forget_remotes"), export: .omitted,
+            "remote_logins", account: .run(revokeRemoteLogins), export: .omitted,
+            restore: .restriction("logins on remote servers")),
+        Table(
+            "home_logins", account: .purge("user_id"), export: .omitted,
             restore: .grant("logins through home servers", taking: nil)),
         Table(
             "former_identities", account: .expire, export: .omitted,
@@ -256,36 +250,34 @@ extension Table {
         Table("dm_pairs", account: .shared, export: .omitted, restore: .backup),
         Table("last_seen", account: .code("Statement.forgetRecentCopies"), export: .omitted, restore: .backup),
         Table(
-            "scheduled_messages", guild: .orphaned, account: .trigger("forget_schedules"), export: .person,
+            "scheduled_messages", guild: .orphaned, account: .purge("user_id"), export: .person,
             files: .keys(scheduledFiles), restore: .scheduledMessages),
-        Table(
-            "pending_reminders", guild: .expire, account: .trigger("forget_schedules"), export: .omitted,
-            restore: .backup),
+        Table("pending_reminders", guild: .expire, account: .purge("user_id"), export: .omitted, restore: .backup),
         Table("reminder_pushes", guild: .cascade, account: .cascade, export: .omitted, restore: .backup),
         Table("orphaned_entries", guild: .expire, account: .expire, export: .omitted, restore: .backup),
         Table("push_events", guild: .expire, account: .expire, export: .omitted, restore: .backup),
         Table("push_fanouts", guild: .expire, export: .omitted, restore: .backup),
         Table("pending_pushes", guild: .expire, account: .expire, export: .omitted, restore: .backup),
         Table(
-            "push_subscriptions", account: .trigger("forget_administered_person"), export: .omitted,
+            "push_subscriptions", account: .purge("user_id"), export: .omitted,
             restore: .grant("push subscriptions", key: ["login_id", "endpoint"])),
         Table(
-            "administrators", account: .trigger("forget_administered_person"), export: .omitted,
+            "administrators", account: .purge("user_id"), export: .omitted,
             restore: .grant("administrators", of: .user)),
         Table(
-            "account_locks", account: .trigger("forget_administered_person"), export: .omitted,
+            "account_locks", account: .purge("user_id"), export: .omitted,
             restore: .restriction("account locks", of: .user)),
         Table(
-            "file_quotas", account: .trigger("forget_administered_person"), export: .omitted,
+            "file_quotas", account: .purge("user_id"), export: .omitted,
             restore: .restriction("quotas", of: .init("t.user_id = 0 OR \(RestoreRule.Scope.user)"))),
         Table("charged_files", account: .expire, export: .omitted, restore: .backup),
         Table("author_owners", account: .shared, export: .omitted, restore: .backup),
         Table("upload_chunks", account: .cascade, export: .omitted, restore: .backup),
-        Table("resumable_uploads", account: .trigger("forget_resumable_uploads"), export: .omitted, restore: .backup),
-        Table("server_notices", account: .trigger("forget_notices"), export: .omitted, restore: .backup),
-        Table("account_origins", account: .trigger("forget_origin"), export: .person, restore: .backup),
+        Table("resumable_uploads", account: .alsoOfBots, export: .omitted, restore: .backup),
+        Table("server_notices", account: .purge("user_id"), export: .omitted, restore: .backup),
+        Table("account_origins", account: .purge("user_id"), export: .person, restore: .backup),
         Table(
-            "guild_creators", account: .trigger("forget_origin"), export: .omitted,
+            "guild_creators", account: .purge("user_id"), export: .omitted,
             restore: .grant("people who may create guilds", of: .user)),
         Table("guild_reservations", guild: .expire, account: .expire, export: .omitted, restore: .backup),
         Table(
@@ -294,7 +286,7 @@ extension Table {
         Table("bot_tokens", account: .code("Applications.delete"), export: .omitted, restore: .botTokens),
         Table("application_emojis", account: .cascade, export: .omitted, files: .expression, restore: .backup),
         Table(
-            "oauth_grants", account: .trigger("forget_oauth_grants"), export: .person,
+            "oauth_grants", account: .purge("user_id"), export: .person,
             restore: .grant("authorized apps", of: .user, .made(at: "t.created_at"), taking: ["scopes"])),
         Table(
             "oauth_codes", guild: .expire, account: .cascade, export: .omitted,
@@ -357,6 +349,15 @@ extension Table {
     private static let forgetClaims = "UPDATE imported_authors SET is_forgotten = true WHERE claimed_by = $1"
     private static let deleteReceipts =
         "DELETE FROM receipts WHERE user_id = $1 AND channel_id = ANY (ARRAY(SELECT channel_id FROM dm_members WHERE user_id = $1))"
+    private static let withdrawPosts =
+        "UPDATE plugin_posts SET is_withdrawn = true, due = coalesce(due, now()), user_id = NULL WHERE user_id = $1"
+    private static let revokeRemoteLogins =
+        "UPDATE remote_logins SET user_id = NULL, is_revoked = true, ended_at = now(), due = now() WHERE user_id = $1"
+    private static let reviewSponsor = """
+        INSERT INTO sponsor_reviews AS r (guild_id, user_id) SELECT guild_id, user_id FROM members WHERE user_id = $1 \
+        UNION SELECT guild_id, sponsor_id FROM sponsored_items WHERE sponsor_id = $1 \
+        ON CONFLICT (user_id, guild_id) DO UPDATE SET revision = r.revision + 1, due = now()
+        """
     private static let scheduledFiles =
         "SELECT key FROM scheduled_uploads JOIN files ON name = id::text WHERE key IS NOT NULL"
     private static let forwardedFiles =
@@ -365,6 +366,8 @@ extension Table {
 
 extension Table.Deletion {
     fileprivate static let shared = keep("they belong to a guild or a conversation")
+    /// Bots have such rows too, and a bot is deleted in many ways.
+    fileprivate static let alsoOfBots = trigger("forget_account")
     fileprivate static let onLeaving = code("the person's departure")
     static let orphaned = code("OrphanedEntries")
 }

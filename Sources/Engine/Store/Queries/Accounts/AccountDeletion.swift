@@ -1,8 +1,8 @@
 import FluxCore
 
 extension Statement {
-    /// Removes what belongs to a person alone and ends their logins. The account itself, memberships and messages are not touched; nor is
-    /// what others keep about the person.
+    /// Does what `Table.all` declares for a deleted account: it removes what belongs to the person alone, and ends their logins.
+    /// It follows the change of their name in one transaction, whose lock on the account keeps new rows out.
     public static func forgetPerson(_ userID: UserID) -> Statement { Statement(forgetPersonQuery, [.id(userID)]) }
 
     /// Replaces a deleted account in the rows that expire by themselves: `last_seen`, interactions, ephemeral messages and commands'

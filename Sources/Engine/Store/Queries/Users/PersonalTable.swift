@@ -53,9 +53,6 @@ public enum PersonalTable: UInt8, Sendable, CaseIterable {
             [.id(userID), .id(id), isJSON ? .bytes(value) : .text(String(decoding: value, as: UTF8.self))])
     }
 
-    /// Removes all of a person's entries.
-    public func forgetting(_ userID: UserID) -> Statement { Statement(definition.forget, [.id(userID)]) }
-
     private static let list = PreparedQuery.forEach(
         "personalTables.list", order: nil, [],
         allCases.enumerated().map { "(SELECT \($0.offset), \($0.element.definition.selection))" }.joined(
@@ -78,12 +75,12 @@ private struct Definition {
     let isJSON: Bool
     let limit: Int
     let selection: String
-    let put, remove, forget: PreparedQuery
+    let put, remove: PreparedQuery
 
     init(
         _ name: String, key: String, value: String, isJSON: Bool = false, limit: Int, guild: Table.Deletion? = nil
     ) {
-        table = Table(name, guild: guild, account: .code("PersonalTable.forgetting"), export: .person, restore: .backup)
+        table = Table(name, guild: guild, account: .purge("user_id"), export: .person, restore: .backup)
         self.isJSON = isJSON
         self.limit = limit
         let bytes = isJSON ? value : "convert_to(\(value), 'UTF8')"
@@ -96,6 +93,5 @@ private struct Definition {
             """, [.int8, .int8, isJSON ? .bytea : .text])
         remove = PreparedQuery(
             "\(name).remove", "DELETE FROM \(name) WHERE user_id = $1 AND \(key) = $2", [.int8, .int8])
-        forget = PreparedQuery("\(name).forget", "DELETE FROM \(name) WHERE user_id = $1", [.int8])
     }
 }
