@@ -34,7 +34,8 @@ public actor ImageCache {
     private var index: ImageCacheIndex { didSet { gauge.record(index.bytes) } }
     private let gauge = Gauge(label: "flux_image_cache_bytes")
     private var loading: Task<Void, any Error>?
-    private var making: [Key: (task: Task<Entry, any Error>, isDeleted: Bool)] = [:]
+    private let making = SharedLoads<Key, Result<Entry, any Error>>()
+    private var deletedWhileMade: Set<Key> = []
     private var failures = GenerationCache<Key, ContinuousClock.Instant>(generationLimit: 4_096)
 
     public init(_ directory: DirectoryStorage, bytes: Int) {
@@ -63,7 +64,7 @@ public actor ImageCache {
     public func removeCopies(of original: ObjectKey) async throws(StorageError) {
         do { try await load() } catch { throw .unavailable("\(error)") }
         let source = Key(original.description, variant: "").source
-        for key in making.keys where key.source == source { making[key]?.isDeleted = true }
+        deletedWhileMade.formUnion(making.running.keys.filter { $0.source == source })
         try await remove(index.entries(of: source))
     }
 
@@ -77,18 +78,15 @@ public actor ImageCache {
     ) async throws -> Entry {
         if let entry = index.find(key.source, key.variant, at: Self.now) { return entry }
         if let until = failures.find(key), until > .now { throw Failure(retryAfter: until - .now) }
-        if let running = making[key] { return try await running.task.value }
-        let task = Task {
-            defer { making[key] = nil }
+        return try await making.task(for: key, on: self) { [self] in
+            defer { deletedWhileMade.remove(key) }
             do {
-                return try await store(try await make(), as: key, lifetime: lifetime)
-            } catch let failure as Failure {
-                failures.insert(.now + failure.retryAfter, for: key)
-                throw failure
+                return .success(try await store(try await make(), as: key, lifetime: lifetime))
+            } catch {
+                if let failure = error as? Failure { failures.insert(.now + failure.retryAfter, for: key) }
+                return .failure(error)
             }
-        }
-        making[key] = (task, false)
-        return try await task.value
+        }.value.get()
     }
 
     private func store(_ bytes: [UInt8], as key: Key, lifetime: Duration) async throws -> Entry {
@@ -97,7 +95,7 @@ public actor ImageCache {
             size: bytes.count)
         guard let file = entry.key else { throw StorageError.refused("\(key.variant) is no name of a copy") }
         try await directory.put(UploadedContent(ByteBuffer(bytes: bytes)), at: file, contentType: MediaType.unknown)
-        try await remove(making[key]?.isDeleted == true ? [entry] : index.insert(entry))
+        try await remove(deletedWhileMade.contains(key) ? [entry] : index.insert(entry))
         return entry
     }
 
