@@ -115,10 +115,10 @@ struct ClientPort: HTTPChannelHandler {
     func makeGuard(router: EventLoopPromise<RouterChannel?>, limits: HTTPConnectionState.Limits)
         -> HTTPConnectionHandler
     {
-        HTTPConnectionHandler(
-            gateway: gateway, trustedProxies: configuration.trustedProxies, limits: limits,
-            isSecure: configuration.tls != nil, shedsRead: configuration.shedsRead,
-            loopRequest: configuration.loopRequest, router: router)
+        let triage = RequestTriage(
+            trustedProxies: configuration.trustedProxies, shedsRead: configuration.shedsRead,
+            loopRequest: configuration.loopRequest, gateway: gateway)
+        return HTTPConnectionHandler(triage: triage, limits: limits, isSecure: configuration.tls != nil, router: router)
     }
 
     func handle(value: Value, logger: Logger) async {

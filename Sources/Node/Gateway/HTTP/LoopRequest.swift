@@ -1,6 +1,5 @@
 import FluxCore
 import FluxSecurity
-import HTTPTypes
 import HummingbirdCore
 import NIOCore
 import NIOHTTP1
@@ -26,15 +25,4 @@ struct HeldRequest {
     let request: any LoopRequest
     let head: HTTPRequestHead
     var body: ByteBuffer?
-}
-
-/// Takes a streamed body from its task to the connection's loop.
-struct LoopBodyWriter: ResponseBodyWriter, Sendable {
-    let loop: any EventLoop
-    /// Writes a piece, on the loop. The future completes when there is room for the next.
-    let send: @Sendable (ByteBuffer) -> EventLoopFuture<Void>
-
-    func write(_ buffer: ByteBuffer) async throws { try await loop.flatSubmit { send(buffer) }.get() }
-
-    func finish(_ trailingHeaders: HTTPFields?) {}
 }
