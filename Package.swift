@@ -380,7 +380,8 @@ let package = Package(
             ],
             path: "Tests/NodeTests", swiftSettings: strict),
         .testTarget(
-            name: "PluginsTests", dependencies: ["FluxPlugins", "FluxCore", "FluxFuzzing"], path: "Tests/PluginsTests",
+            name: "PluginsTests", dependencies: ["FluxPlugins", "FluxCore", "FluxCluster", "FluxFuzzing"],
+            path: "Tests/PluginsTests",
             swiftSettings: strict),
         .testTarget(
             name: "ClientTests", dependencies: ["FluxClient", "FluxCore"], path: "Tests/ClientTests",

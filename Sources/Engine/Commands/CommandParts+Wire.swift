@@ -24,7 +24,7 @@ extension CommandReply: WireCodable {
 }
 
 /// Values of the core that travel in commands.
-extension JSON: WireCodable {
+extension JSON: WireField {
     /// Its text behind its length; null, which most commands carry, as an empty one.
     public func encode(to writer: inout WireWriter) {
         writer.byteArray(self == .null ? [] : encoded())

@@ -1,5 +1,5 @@
 /// A node's number: 10 bits, given at the join, unique among the living. It is part of every id that the node mints.
-public struct NodeID: RawRepresentable, Hashable, Comparable, Sendable, CustomStringConvertible, WireCodable {
+public struct NodeID: RawRepresentable, Hashable, Comparable, CustomStringConvertible, WireCodable, Codable {
     /// How many numbers there are.
     public static let count = 1024
 

@@ -1,5 +1,5 @@
 /// How a member is held to be. The raw values travel between nodes and never change their meaning.
-public enum Health: UInt8, Sendable, Comparable {
+public enum Health: UInt8, WireCodable, Codable, Comparable {
     /// Its row was read, but nothing of this incarnation was heard yet. Stays on the node that thinks so.
     case unheard = 0
     /// Answers, itself or through others.

@@ -1,5 +1,5 @@
 /// One node's claim about a member's health.
-public struct HealthRumour: Hashable, Sendable {
+public struct HealthRumour: WireRecord, Hashable {
     /// Whom it is about.
     public var node: NodeID
     /// Which of its incarnations (a start of its process).
@@ -20,6 +20,11 @@ public struct HealthRumour: Hashable, Sendable {
         self.accuser = accuser
     }
 
+    /// Refuses `unheard`, which no node tells another.
+    public func validate() throws(WireError) {
+        guard health != .unheard else { throw .unknownCase(UInt64(health.rawValue)) }
+    }
+
     /// Whether it overrides the other: a later incarnation, having left, a later refutation, the worse news, in this
     /// order (SWIM 4.2; leaving cannot be refuted).
     func overrides(_ other: HealthRumour) -> Bool {
@@ -27,30 +32,5 @@ public struct HealthRumour: Hashable, Sendable {
         if (health == .left) != (other.health == .left) { return health == .left }
         if refutation != other.refutation { return refutation > other.refutation }
         return health > other.health
-    }
-}
-
-extension HealthRumour: WireCodable {
-    /// A record of node, incarnation, refutation, health and accuser.
-    public func encode(to writer: inout WireWriter) {
-        writer.record { fields in
-            fields.value(node)
-            fields.signed(incarnation)
-            fields.unsigned(refutation)
-            fields.byte(health.rawValue)
-            fields.value(accuser)
-        }
-    }
-
-    /// Reads a record.
-    public init(from reader: inout WireReader) throws(WireError) {
-        self = try reader.record { fields throws(WireError) in
-            let (node, incarnation): (NodeID, Int64) = (try fields.value(), try fields.signed())
-            let (refutation, state): (UInt32, UInt8) = (try fields.unsigned(), try fields.byte())
-            guard let health = Health(rawValue: state), health != .unheard else { throw .unknownCase(UInt64(state)) }
-            return HealthRumour(
-                node: node, incarnation: incarnation, refutation: refutation, health: health,
-                accuser: try fields.value())
-        }
     }
 }

@@ -17,7 +17,7 @@ public enum SlotMessage: Hashable, Sendable {
 }
 
 /// A slot's owner at an epoch.
-public struct Route: Hashable, Sendable {
+public struct Route: WireStruct, Hashable {
     /// The slot.
     public var slot: Slot
     /// Its owner.
@@ -30,20 +30,6 @@ public struct Route: Hashable, Sendable {
         self.slot = slot
         self.node = node
         self.epoch = epoch
-    }
-}
-
-extension Route: WireCodable {
-    /// Slot, node and epoch; a list of routes is long, so each is no record.
-    public func encode(to writer: inout WireWriter) {
-        writer.value(slot)
-        writer.value(node)
-        writer.signed(epoch)
-    }
-
-    /// Reads what `encode` wrote.
-    public init(from reader: inout WireReader) throws(WireError) {
-        self.init(slot: try reader.value(), node: try reader.value(), epoch: try reader.signed())
     }
 }
 

@@ -1,13 +1,13 @@
 import FluxCore
 
-extension Snowflake: WireCodable {
+extension Snowflake: WireField {
     /// The raw value as a varint.
     public func encode(to writer: inout WireWriter) { writer.unsigned(rawValue) }
     /// Reads a varint.
     public init(from reader: inout WireReader) throws(WireError) { self.init(try reader.unsigned()) }
 }
 
-extension Slot: WireCodable {
+extension Slot: WireField {
     /// The slot's number as a varint.
     public func encode(to writer: inout WireWriter) { writer.unsigned(rawValue) }
     /// Reads a number and refuses one that is no slot.
@@ -17,7 +17,7 @@ extension Slot: WireCodable {
     }
 }
 
-extension Timestamp: WireCodable {
+extension Timestamp: WireField {
     /// Microseconds since 1970 as a zigzag varint.
     public func encode(to writer: inout WireWriter) { writer.signed(microseconds) }
     /// Reads a zigzag varint.

@@ -95,6 +95,40 @@ extension Array: WireCodable where Element: WireCodable {
     }
 }
 
+extension Set: WireCodable where Element: WireCodable & Comparable {
+    /// The elements as a list, in growing order.
+    public func encode(to writer: inout WireWriter) { writer.list(sorted()) }
+    /// Reads a list in any order.
+    public init(from reader: inout WireReader) throws(WireError) { self.init(try reader.list(of: Element.self)) }
+}
+
+extension Dictionary: WireCodable where Key: WireCodable & Comparable, Value: WireCodable {
+    /// The list of the keys in growing order, and then the list of their values.
+    public func encode(to writer: inout WireWriter) {
+        let entries = sorted { $0.key < $1.key }
+        writer.list(entries.map(\.key))
+        writer.list(entries.map(\.value))
+    }
+
+    /// Reads both lists. Of a repeated key the first value counts.
+    public init(from reader: inout WireReader) throws(WireError) {
+        let (keys, values) = (try reader.list(of: Key.self), try reader.list(of: Value.self))
+        self.init(zip(keys, values)) { first, _ in first }
+    }
+}
+
+extension WireCodable where Self: RawRepresentable, RawValue: WireCodable & FixedWidthInteger & UnsignedInteger {
+    /// The raw value.
+    public func encode(to writer: inout WireWriter) { rawValue.encode(to: &writer) }
+
+    /// Reads a raw value. One that stands for nothing throws `unknownCase`.
+    public init(from reader: inout WireReader) throws(WireError) {
+        let number = try RawValue(from: &reader)
+        guard let known = Self(rawValue: number) else { throw .unknownCase(UInt64(clamping: number)) }
+        self = known
+    }
+}
+
 /// No value: what calls without arguments or without a reply carry.
 public struct Nothing: WireCodable, Hashable {
     /// The only value.

@@ -1,6 +1,6 @@
 /// A value that crosses from node to node in the cluster's binary encoding.
 ///
-/// Rules for conforming types:
+/// A struct that only lists its fields is a `WireStruct`. Rules for the other conforming types:
 /// - `encode` writes fields in a fixed order; `init(from:)` reads the same ones and trusts nothing.
 /// - Each value takes at least one byte when it stands in a list (a list of empty values is refused by the reader).
 /// - A type that may get more fields later writes itself with `WireWriter.record` and reads itself with

@@ -3,7 +3,7 @@ import FluxCore
 /// The version that two nodes agreed on at their handshake. It follows the `ClusterVersion`.
 ///
 /// Values have the same bytes in every version that a build speaks, so coders never ask for it (docs/internals/wire.md).
-public struct WireVersion: RawRepresentable, Hashable, Comparable, Sendable {
+public struct WireVersion: RawRepresentable, Hashable, Comparable, WireCodable, Codable {
     /// The version number as it stands in the handshake and in every frame.
     public let rawValue: UInt8
 
@@ -27,7 +27,7 @@ public struct WireVersion: RawRepresentable, Hashable, Comparable, Sendable {
 }
 
 /// The versions that one build speaks, from the oldest to its own.
-public struct WireVersionRange: Hashable, Sendable, CustomStringConvertible {
+public struct WireVersionRange: WireStruct, Hashable, CustomStringConvertible {
     /// The oldest one.
     public let oldest: WireVersion
     /// The newest one.
@@ -50,6 +50,11 @@ public struct WireVersionRange: Hashable, Sendable, CustomStringConvertible {
     public init(oldest: WireVersion, current: WireVersion) {
         self.oldest = min(oldest, current)
         self.current = max(oldest, current)
+    }
+
+    /// Refuses versions in the wrong order.
+    public func validate() throws(WireError) {
+        guard oldest <= current else { throw .malformed("versions in the wrong order") }
     }
 
     /// The newest version that both speak; nil when there is none.

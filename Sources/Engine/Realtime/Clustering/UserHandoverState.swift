@@ -2,9 +2,9 @@ import FluxCluster
 import FluxCore
 
 /// The state that a User actor leaves to its successor.
-package struct UserHandoverState: WireCodable, Equatable {
+package struct UserHandoverState: WireField, Equatable {
     /// One of the user's sessions.
-    package struct Session: WireCodable, Equatable {
+    package struct Session: WireStruct, Equatable {
         var session: SessionKey
         var presence: SessionPresence
         var isAbsent: Bool
@@ -16,19 +16,6 @@ package struct UserHandoverState: WireCodable, Equatable {
             self.presence = presence
             self.isAbsent = isAbsent
             self.home = home
-        }
-
-        package func encode(to writer: inout WireWriter) {
-            writer.unsigned(session.rawValue)
-            writer.value(presence)
-            writer.bool(isAbsent)
-            writer.optional(home)
-        }
-
-        package init(from reader: inout WireReader) throws(WireError) {
-            self.init(
-                session: SessionKey(rawValue: try reader.unsigned()), presence: try reader.value(),
-                isAbsent: try reader.bool(), home: try reader.optional())
         }
     }
 

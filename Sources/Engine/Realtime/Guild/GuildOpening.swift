@@ -107,25 +107,14 @@ extension GuildMentions: WireCodable {
 }
 
 /// A session of a member listens to the guild's stream from now on, or no longer.
-struct GuildWatch: Equatable {
+struct GuildWatch: WireStruct, Equatable {
     var userID: UserID
     /// Where the session lives, or lived.
     var node: NodeID
 }
 
-extension GuildWatch: WireCodable {
-    func encode(to writer: inout WireWriter) {
-        writer.value(userID)
-        writer.value(node)
-    }
-
-    init(from reader: inout WireReader) throws(WireError) {
-        self.init(userID: try reader.value(), node: try reader.value())
-    }
-}
-
 /// A user's presence, as others see it from now on.
-struct MemberPresence: WireCodable, Equatable {
+struct MemberPresence: WireField, Equatable {
     var presence: Presence
 
     init(_ presence: Presence) { self.presence = presence }

@@ -37,7 +37,7 @@ extension MemberChunkRequest: WireCodable {
 }
 
 /// One chunk of the answer to op 8.
-struct MemberChunk: Equatable {
+struct MemberChunk: WireStruct, Equatable {
     /// The `d` of a GUILD_MEMBERS_CHUNK.
     var body: [UInt8]
     /// With the first chunk: the members of those that follow, in order.
@@ -45,34 +45,4 @@ struct MemberChunk: Equatable {
 
     /// How many chunks so many members are.
     static func count(of members: Int) -> Int { (members + GuildLimits.chunk - 1) / GuildLimits.chunk }
-}
-
-extension MemberChunk: WireCodable {
-    func encode(to writer: inout WireWriter) {
-        writer.byteArray(body)
-        writer.list(rest)
-    }
-
-    init(from reader: inout WireReader) throws(WireError) {
-        self.init(body: try reader.byteArray(), rest: try reader.list())
-    }
-}
-
-extension MemberRequest: WireCodable {
-    func encode(to writer: inout WireWriter) {
-        writer.value(guildID)
-        writer.string(query)
-        writer.signed(limit)
-        writer.list(userIDs)
-        writer.bool(wantsPresences)
-        writer.optional(nonce)
-        writer.bool(wantsOnline)
-    }
-
-    init(from reader: inout WireReader) throws(WireError) {
-        self.init(
-            guildID: try reader.value(), query: try reader.string(), limit: try reader.signed(),
-            userIDs: try reader.list(), wantsPresences: try reader.bool(), nonce: try reader.optional())
-        wantsOnline = try reader.bool()
-    }
 }

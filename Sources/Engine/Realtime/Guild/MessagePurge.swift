@@ -16,7 +16,7 @@ struct MessagePurge: Sendable, Equatable {
 }
 
 /// How a purge stays restorable.
-struct PurgeKeeping: Sendable, Equatable {
+struct PurgeKeeping: WireStruct, Equatable {
     /// The item of each author. What the others wrote is gone for good.
     var itemIDs: [UserID: Snowflake] = [:]
     var deletedBy = UserID(0)
@@ -27,21 +27,5 @@ struct PurgeKeeping: Sendable, Equatable {
     func deletion(of authors: [MessageID: UserID], in channelID: ChannelID, of guildID: GuildID?) -> KeptDeletion? {
         let items = authors.compactMapValues { itemIDs[$0] }
         return items.isEmpty ? nil : guildID.map { KeptDeletion(items, in: channelID, of: $0) }
-    }
-}
-
-extension PurgeKeeping: WireCodable {
-    func encode(to writer: inout WireWriter) {
-        let entries = itemIDs.sorted { $0.key < $1.key }
-        writer.list(entries.map(\.key))
-        writer.list(entries.map(\.value))
-        writer.value(deletedBy)
-        writer.bool(isUndo)
-    }
-
-    init(from reader: inout WireReader) throws(WireError) {
-        let (authors, items): ([UserID], [Snowflake]) = (try reader.list(), try reader.list())
-        self.init(
-            itemIDs: Dictionary(zip(authors, items)) { $1 }, deletedBy: try reader.value(), isUndo: try reader.bool())
     }
 }

@@ -2,24 +2,13 @@ import FluxCluster
 import FluxCore
 
 /// The large guilds whose members a client loads only when it shows them (protocol 10.6).
-struct LazyMembers: Equatable {
+struct LazyMembers: WireStruct, Equatable {
     /// The guilds that came without their online members.
     var guilds: Set<GuildID> = []
     /// The guild whose online members the client asked for last.
     var shown: GuildID?
 
     func hearsCrowd(of guildID: GuildID) -> Bool { guildID == shown || !guilds.contains(guildID) }
-}
-
-extension LazyMembers: WireCodable {
-    func encode(to writer: inout WireWriter) {
-        writer.list(guilds.sorted())
-        writer.optional(shown)
-    }
-
-    init(from reader: inout WireReader) throws(WireError) {
-        self.init(guilds: Set(try reader.list(of: GuildID.self)), shown: try reader.optional())
-    }
 }
 
 extension Session {

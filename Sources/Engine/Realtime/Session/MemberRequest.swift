@@ -1,7 +1,8 @@
+import FluxCluster
 import FluxCore
 
 /// Op 8: a client asks for members of a guild (protocol 7.3).
-struct MemberRequest: Sendable, Equatable {
+struct MemberRequest: WireStruct, Equatable {
     static let maximumUserIDs = 100
     static let maximumNonceLength = 32
 

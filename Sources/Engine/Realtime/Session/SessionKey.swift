@@ -1,7 +1,8 @@
+import FluxCluster
 import FluxCore
 
 /// Names a session: its node, and a number drawn at random there. Written as 16 hexadecimal digits; the `session_id` of READY.
-public struct SessionKey: Hashable, Sendable, CustomStringConvertible {
+public struct SessionKey: RawRepresentable, Hashable, CustomStringConvertible, WireCodable, Codable {
     /// Bits 54 to 63: the node that accepted the session. The rest is random.
     public let rawValue: UInt64
 

@@ -99,7 +99,7 @@ extension Audience: WireCodable {
     }
 }
 
-extension ChannelHead: WireCodable {
+extension ChannelHead: WireField {
     public func encode(to writer: inout WireWriter) {
         writer.value(channelID)
         writer.signed(sequence)

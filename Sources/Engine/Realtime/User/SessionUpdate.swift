@@ -54,7 +54,7 @@ extension SessionUpdate: WireCodable {
     }
 }
 
-extension SessionPresence: WireCodable {
+extension SessionPresence: WireField {
     public func encode(to writer: inout WireWriter) {
         writer.string(status.rawValue)
         writer.list(activities.map(\.json))

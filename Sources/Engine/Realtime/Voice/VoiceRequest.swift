@@ -3,7 +3,7 @@ import FluxCommands
 import FluxCore
 
 /// The guild or the DM whose owner keeps a voice state and forwards its media.
-struct VoiceHost: Hashable {
+struct VoiceHost: WireStruct, Hashable {
     var id: Snowflake
     var isGuild: Bool
 

@@ -108,7 +108,7 @@ struct VoiceState: Sendable, Equatable {
 }
 
 /// Postgres and other nodes get the same JSON.
-extension VoiceState: WireCodable {
+extension VoiceState: WireField {
     var stored: JSON {
         .written { writer in
             writer.beginObject()

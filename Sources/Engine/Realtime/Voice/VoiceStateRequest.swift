@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 
 /// An op 4 on its way from the session, through its user, to the guild or the DM.
-struct VoiceStateRequest: Equatable {
+struct VoiceStateRequest: WireStruct, Equatable {
     var state: VoiceState
     var guildID: GuildID?
     /// The client wants a new VOICE_SERVER_UPDATE, even in the same channel.
@@ -22,7 +22,7 @@ struct VoiceStateRequest: Equatable {
     }
 }
 
-extension VoiceStateRequest: WireCodable {
+extension VoiceStateRequest {
     /// Reads the `d` of op 4; nil if it is none.
     init?(_ body: JSON, of userID: UserID, session: SessionKey) {
         var reader = BodyReader(body)
@@ -33,18 +33,5 @@ extension VoiceStateRequest: WireCodable {
             selfStream: flag("self_stream"))
         self.init(state: state, guildID: reader.snowflake("guild_id").value, reconnects: flag("reconnect"))
         guard reader.has("channel_id"), reader.errors.entries.isEmpty else { return nil }
-    }
-
-    func encode(to writer: inout WireWriter) {
-        writer.value(state)
-        writer.optional(guildID)
-        writer.bool(reconnects)
-        writer.bool(isBot)
-    }
-
-    init(from reader: inout WireReader) throws(WireError) {
-        self.init(
-            state: try reader.value(), guildID: try reader.optional(), reconnects: try reader.bool(),
-            isBot: try reader.bool())
     }
 }

@@ -4,7 +4,7 @@ import FluxCore
 import HTTPTypes
 
 /// A request to a plugin's secret address, on its way to the node that runs the plugin.
-struct IncomingRequest: Sendable, Equatable {
+struct IncomingRequest: WireStruct, Equatable {
     static let event = "INCOMING_REQUEST"
 
     /// A JSON object with `method`, `headers` and `query`.
@@ -40,16 +40,5 @@ struct IncomingRequest: Sendable, Equatable {
             }
         }
         return json + #""}"#.utf8
-    }
-}
-
-extension IncomingRequest: WireCodable {
-    func encode(to writer: inout WireWriter) {
-        writer.byteArray(head)
-        writer.byteArray(body)
-    }
-
-    init(from reader: inout WireReader) throws(WireError) {
-        (head, body) = try (reader.byteArray(), reader.byteArray())
     }
 }

@@ -70,12 +70,6 @@ distributed actor PeerFileServer: KeyedActor {
 }
 
 /// Bytes of a file on their way to another node.
-struct FilePiece {
+struct FilePiece: WireStruct {
     var bytes: [UInt8]
-}
-
-extension FilePiece: WireCodable {
-    func encode(to writer: inout WireWriter) { writer.byteArray(bytes) }
-
-    init(from reader: inout WireReader) throws(WireError) { bytes = try reader.byteArray() }
 }

@@ -1,7 +1,7 @@
 import FluxSecurity
 
 /// The answer to a node that is let in: all that it needs to be a member.
-public struct JoinGrant: WireCodable, Equatable {
+public struct JoinGrant: WireRecord, Equatable {
     /// Kind of its frame.
     static let frameKind: UInt8 = 17
 
@@ -17,28 +17,4 @@ public struct JoinGrant: WireCodable, Equatable {
     public var members: [JoinMember]
     /// The cluster's Postgres. To be kept in secret, as it may hold a password.
     public var databaseURL: String
-
-    /// A record of all that.
-    public func encode(to writer: inout WireWriter) {
-        writer.record { fields in
-            fields.value(node)
-            fields.byteArray(certificateChainPEM)
-            fields.byteArray(authorityCertificatePEM)
-            fields.byteArray(authorityKeyPEM)
-            fields.list(members)
-            fields.string(databaseURL)
-        }
-    }
-}
-
-extension JoinGrant {
-    /// Reads a record of all that.
-    public init(from reader: inout WireReader) throws(WireError) {
-        self = try reader.record { fields throws(WireError) in
-            JoinGrant(
-                node: try fields.value(), certificateChainPEM: try fields.byteArray(),
-                authorityCertificatePEM: try fields.byteArray(), authorityKeyPEM: try fields.byteArray(),
-                members: try fields.list(), databaseURL: try fields.string())
-        }
-    }
 }

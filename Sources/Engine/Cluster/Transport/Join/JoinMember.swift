@@ -1,5 +1,5 @@
 /// A member as a node that joins learns of it.
-public struct JoinMember: WireCodable, Equatable {
+public struct JoinMember: WireRecord, Equatable {
     /// Its name.
     public var name: String
     /// Its number.
@@ -12,21 +12,5 @@ public struct JoinMember: WireCodable, Equatable {
         self.name = name
         self.node = node
         self.address = address
-    }
-
-    /// A record of name, number and address.
-    public func encode(to writer: inout WireWriter) {
-        writer.record { fields in
-            fields.string(name)
-            fields.value(node)
-            fields.value(address)
-        }
-    }
-
-    /// Reads a record of name, number and address.
-    public init(from reader: inout WireReader) throws(WireError) {
-        self = try reader.record { fields throws(WireError) in
-            JoinMember(name: try fields.string(), node: try fields.value(), address: try fields.value())
-        }
     }
 }

@@ -1,7 +1,7 @@
 import FluxSecurity
 
 /// A node asks to be let into the cluster: the first frame of a connection in join mode.
-struct JoinRequest: WireCodable, Equatable {
+struct JoinRequest: WireRecord, Equatable {
     /// Kind of its frame.
     static let frameKind: UInt8 = 16
 
@@ -17,25 +17,4 @@ struct JoinRequest: WireCodable, Equatable {
     var address: PeerAddress
     /// Its key (PKCS#10).
     var signingRequest: [UInt8]
-
-    func encode(to writer: inout WireWriter) {
-        writer.record { fields in
-            fields.value(versions)
-            fields.value(cluster)
-            fields.byteArray(secret)
-            fields.string(name)
-            fields.value(address)
-            fields.byteArray(signingRequest)
-        }
-    }
-}
-
-extension JoinRequest {
-    init(from reader: inout WireReader) throws(WireError) {
-        self = try reader.record { fields throws(WireError) in
-            JoinRequest(
-                versions: try fields.value(), cluster: try fields.value(), secret: try fields.byteArray(),
-                name: try fields.string(), address: try fields.value(), signingRequest: try fields.byteArray())
-        }
-    }
 }

@@ -79,23 +79,7 @@ extension WireWriter {
     fileprivate mutating func reservedList() { list([UInt64]()) }
 }
 
-extension WireVersionRange: WireCodable {
-    /// Two bytes, the oldest first.
-    public func encode(to writer: inout WireWriter) {
-        writer.byte(oldest.rawValue)
-        writer.byte(current.rawValue)
-    }
-
-    /// Reads two bytes.
-    public init(from reader: inout WireReader) throws(WireError) {
-        let oldest = WireVersion(rawValue: try reader.byte())
-        let current = WireVersion(rawValue: try reader.byte())
-        guard oldest <= current else { throw .malformed("versions in the wrong order") }
-        self.init(oldest: oldest, current: current)
-    }
-}
-
-extension ClusterID: WireCodable {
+extension ClusterID: WireField {
     /// Its 16 bytes behind their number.
     public func encode(to writer: inout WireWriter) { writer.byteArray(bytes) }
 

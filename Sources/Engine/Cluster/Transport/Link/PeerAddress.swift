@@ -1,7 +1,7 @@
 import NIOCore
 
 /// Where a node's cluster port can be reached.
-public struct PeerAddress: Hashable, Sendable, WireCodable, CustomStringConvertible {
+public struct PeerAddress: WireRecord, Hashable, CustomStringConvertible {
     /// A host name or an address, IPv6 without brackets.
     public var host: String
     /// The port.
@@ -26,26 +26,15 @@ public struct PeerAddress: Hashable, Sendable, WireCodable, CustomStringConverti
         self.init(host: String(host), port: port)
     }
 
-    /// Host and port.
-    public func encode(to writer: inout WireWriter) {
-        writer.record { fields in
-            fields.string(host)
-            fields.unsigned(port)
-        }
-    }
+    /// `host:port`, an IPv6 address in brackets.
+    public var description: String { host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)" }
 
-    /// Reads host and port; refuses a host that no resolver would take.
-    public init(from reader: inout WireReader) throws(WireError) {
-        self = try reader.record { fields throws(WireError) in
-            PeerAddress(host: try fields.string(), port: try fields.unsigned())
-        }
+    /// Refuses a host that is empty, longer than DNS allows, or not printable ASCII.
+    public func validate() throws(WireError) {
         guard !host.isEmpty, host.utf8.count <= 253, host.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else {
             throw .malformed("host")
         }
     }
-
-    /// `host:port`, an IPv6 address in brackets.
-    public var description: String { host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)" }
 }
 
 extension PeerAddress {

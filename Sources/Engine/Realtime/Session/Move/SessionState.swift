@@ -2,9 +2,9 @@ import FluxCluster
 import FluxCore
 
 /// A session as of the moment at which it is frozen. The dispatches of its replay ring follow.
-package struct SessionState: Sendable {
+package struct SessionState: WireRecord {
     /// Its place in one stream.
-    package struct Place: WireCodable {
+    package struct Place: WireField {
         package var key: StreamKey
         /// Everything up to here has been seen; nil while a guild's snapshot is awaited: the taker asks for it anew.
         package var position: StreamPosition?
@@ -30,26 +30,10 @@ package struct SessionState: Sendable {
     }
 
     /// A send whose channel is still being looked up.
-    struct UnroutedSend: WireCodable, Equatable {
+    struct UnroutedSend: WireStruct, Equatable {
         var channelID: ChannelID
         var ticket: UInt64
         var body: JSON
-
-        init(channelID: ChannelID, ticket: UInt64, body: JSON) {
-            self.channelID = channelID
-            self.ticket = ticket
-            self.body = body
-        }
-
-        func encode(to writer: inout WireWriter) {
-            writer.value(channelID)
-            writer.unsigned(ticket)
-            writer.value(body)
-        }
-
-        init(from reader: inout WireReader) throws(WireError) {
-            self.init(channelID: try reader.value(), ticket: try reader.unsigned(), body: try reader.value())
-        }
     }
 
     /// How often the session has moved before.
@@ -75,7 +59,7 @@ package struct SessionState: Sendable {
     package var watch: WatchState?
 }
 
-extension SessionState: WireCodable {
+extension SessionState {
     /// The state of a session without the dispatches after `sequence`, and without what only its host knows.
     init(of session: some HostedSession, after sequence: UInt64) {
         let last = session.ring.lastSequence
@@ -85,39 +69,9 @@ extension SessionState: WireCodable {
             acknowledgements: PendingAcknowledgements(), unroutedSends: [], memberRequests: [],
             watch: session.watchList?.state)
     }
-
-    package func encode(to writer: inout WireWriter) {
-        writer.record { fields in
-            fields.unsigned(moves)
-            fields.unsigned(lastSequence)
-            fields.unsigned(dispatchCount)
-            fields.bool(countsAsOffline)
-            fields.list(unavailableGuilds)
-            fields.value(presence)
-            fields.list(places)
-            fields.value(acknowledgements)
-            fields.list(unroutedSends)
-            fields.list(memberRequests)
-            fields.value(lazyMembers)
-            fields.optional(watch)
-        }
-    }
-
-    package init(from reader: inout WireReader) throws(WireError) {
-        self = try reader.record { fields throws(WireError) in
-            SessionState(
-                moves: try fields.unsigned(), lastSequence: try fields.unsigned(),
-                dispatchCount: try fields.unsigned(), countsAsOffline: try fields.bool(),
-                unavailableGuilds: try fields.list(), presence: try fields.value(), places: try fields.list(),
-                acknowledgements: try fields.value(), unroutedSends: try fields.list(),
-                memberRequests: try fields.list(),
-                lazyMembers: try fields.value(),
-                watch: try fields.optional(WatchState.self))
-        }
-    }
 }
 
-extension PendingAcknowledgements: WireCodable {
+extension PendingAcknowledgements: WireField {
     func encode(to writer: inout WireWriter) {
         writer.unsigned(lastTicket)
         writer.unsigned(UInt(queues.count))

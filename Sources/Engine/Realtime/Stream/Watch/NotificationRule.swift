@@ -4,7 +4,7 @@ import FluxCore
 /// The places of one guild in which a person wants to be notified of all messages (protocol 5.2).
 ///
 /// It errs towards sending, and the client has the last word: a mute that ends by itself does not count here.
-package struct NotificationRule: Sendable, Equatable {
+package struct NotificationRule: WireStruct, Equatable {
     /// The channels, categories and the guild itself whose setting is "all messages".
     let all: [Snowflake]
     /// Those with another setting of their own.
@@ -41,17 +41,5 @@ package struct NotificationRule: Sendable, Equatable {
             if all.contains(place) { return true }
         }
         return false
-    }
-}
-
-extension NotificationRule: WireCodable {
-    package func encode(to writer: inout WireWriter) {
-        for places in [all, fewer.sorted(), muted.sorted()] { writer.list(places) }
-    }
-
-    package init(from reader: inout WireReader) throws(WireError) {
-        all = try reader.list()
-        fewer = Set(try reader.list(of: Snowflake.self))
-        muted = Set(try reader.list(of: Snowflake.self))
     }
 }

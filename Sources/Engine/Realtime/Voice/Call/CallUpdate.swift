@@ -2,7 +2,7 @@ import FluxCluster
 import FluxCore
 
 /// The whole state of a call, for one recipient. Their actor derives the events, so the next news makes up for a lost one.
-struct CallUpdate: Equatable {
+struct CallUpdate: WireStruct, Equatable {
     var channelID: ChannelID
     /// Empty when the call is over.
     var states: [VoiceState] = []
@@ -42,22 +42,5 @@ struct CallUpdate: Equatable {
         writer.endArray()
         writer.endObject()
         return writer.bytes
-    }
-}
-
-extension CallUpdate: WireCodable {
-    func encode(to writer: inout WireWriter) {
-        writer.value(channelID)
-        writer.list(states)
-        writer.list(ringing)
-        writer.byteArray(opening)
-        writer.bool(isRepeat)
-    }
-
-    init(from reader: inout WireReader) throws(WireError) {
-        self.init(
-            channelID: try reader.value(), states: try reader.list(), ringing: try reader.list(),
-            opening: try reader.byteArray(),
-            isRepeat: try reader.bool())
     }
 }

@@ -3,22 +3,10 @@ import FluxCommands
 import FluxCore
 
 /// Names a connection of the voice gateway in the cluster.
-struct VoiceSocketID: Equatable {
+struct VoiceSocketID: WireStruct, Equatable {
     var node: NodeID
     var loop: UInt8
     var number: UInt64
-}
-
-extension VoiceSocketID: WireCodable {
-    func encode(to writer: inout WireWriter) {
-        writer.value(node)
-        writer.byte(loop)
-        writer.unsigned(number)
-    }
-
-    init(from reader: inout WireReader) throws(WireError) {
-        self.init(node: try reader.value(), loop: try reader.byte(), number: try reader.unsigned())
-    }
 }
 
 /// News of a socket for its host.
