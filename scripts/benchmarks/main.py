@@ -70,6 +70,8 @@ ONE_RUN_SUFFICES = {"six-nodes", "nats", "one-guild", "routes", "commands"}
 # Their sections have only the worst rows.
 RANKED = {"routes", "commands"}
 PAGE = ROOT / "docs/internals/benchmarks.md"
+# Other programs measure these sections, which stay as they are.
+MEASURED_ELSEWHERE = ["The cost of a send", "Distance", "Time to the first picture", "Noise suppression", "How much a search finds"]
 
 
 def describe(name: str) -> list[str]:
@@ -205,7 +207,7 @@ def main() -> int:
         if len(results.runs) < options.runs:
             unfinished.append(name)
         elif options.write:
-            page.write_text(with_section(page.read_text() if page.exists() else "", text, [describe(one)[0] for one in ON_PAGE]))
+            page.write_text(with_section(page.read_text() if page.exists() else "", text, [describe(one)[0] for one in ON_PAGE] + MEASURED_ELSEWHERE))
             print(f"Wrote that section to {page}.", file=sys.stderr)
     if unfinished:
         print(f"Not finished: {', '.join(unfinished)}.", file=sys.stderr)

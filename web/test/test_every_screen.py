@@ -3,6 +3,8 @@ On a desktop nothing moves under the pointer, and with forced colours every stat
 
 It takes minutes, so it is not in the gate. FLUX_TEST_PICTURES=1 leaves screenshots in screenshots/SIZE/. FLUX_TEST_SCREENS=PATTERN checks
 only the pages whose names match, and `-s` prints the names.
+
+It does not confirm dialogs, join calls or import a community.
 """
 
 import os

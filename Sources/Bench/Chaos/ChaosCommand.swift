@@ -1,6 +1,11 @@
 import ArgumentParser
 
 /// `flux-bench chaos`: a load that goes on while nodes are killed, stopped, cut off and restarted.
+///
+/// In the JSON of `--marks`, `reopened_ms` runs from the fault to each READY or RESUMED. `bystander_delivery_ms` is the
+/// time until a sender gets its own message back, during the next 5 s, for sessions and channels that did not move. The
+/// order of sends over the gateway is checked, unless a send failed, took over 20 s, or was retried while others on its
+/// thread failed.
 struct ChaosCommand: LoadSubcommand {
     static let configuration = CommandConfiguration(
         commandName: "chaos",

@@ -1,6 +1,8 @@
 /// Collects objects, and stores them when they are enough for a batch. Those that are left wait for `flush`.
 ///
 /// It holds little more than one batch, because `add` waits while one is being stored. After a failure, every call throws.
+///
+/// On ext4, XFS and Btrfs a batch takes two calls of `syncfs`. Other file systems get an `fsync` for each file.
 package actor ObjectBatch {
     /// Each object may hold an open file, or its bytes in memory.
     private static let limit = (count: 256, bytes: 64 << 20)

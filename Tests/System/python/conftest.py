@@ -1,5 +1,9 @@
 """Fixtures: `cluster` is shared by all tests, `own_cluster` starts another, `person` registers somebody, `club` is a guild of two.
 `standalone` is one node with the default settings.
+
+Python and browser tests copy their database from a migrated template, which is made once for each binary and holds no cluster, so each
+gets its own identity and keys. For a real first start, use `Machine`, or add the nodes to a `Cluster(0)`. The tests set
+`FLUX_TEST_CHEAP_HASHES=1`, with which a debug build hashes passwords cheaply. A release build ignores it.
 """
 import itertools
 import os

@@ -1,3 +1,10 @@
+// A patch is a few fields or a `deletion`, and `client.histories.patch` makes one for a message. A request that changes
+// nothing may get no event. Its patches end two seconds after the response, once the gateway has answered a heartbeat.
+// Events, the offline snapshot and the saved messages use the server's state (`MemoryStore`), and never see a patch.
+//
+// Marking a channel as read is the one exception. It moves the mark in the server's state at once, because marks only
+// move forward and the ack is repeated until it is stored.
+
 import type { Channel, GuildSettings, Id, NotificationSettings, OwnUser, Settings } from "./model/types";
 import { client } from "./start";
 import { type AnyPatch, type PendingOptions, whilePending } from "./store/pending";

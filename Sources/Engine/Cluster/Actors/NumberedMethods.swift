@@ -9,6 +9,9 @@ struct NumberedMethod: Sendable {
 }
 
 /// The numbered funcs of a node's actors.
+///
+/// The funcs of an actor that registers no numbers go by Swift's names. The funcs 45 and 50 are also made as plain
+/// calls with the same bytes (`FuncArgument`).
 struct NumberedMethods {
     private var byActor: [ObjectIdentifier: [String: NumberedMethod]] = [:]
     private var byNumber: [UInt16: NumberedMethod] = [:]

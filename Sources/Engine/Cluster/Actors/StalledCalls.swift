@@ -15,6 +15,8 @@ import FluxCore
 /// - Each that waits has an end, at which it is given up.
 ///
 /// Time is counted in ticks.
+///
+/// A loop holds at most 20,000 calls, or 64 MiB.
 package struct StalledCalls<Element> {
     private struct Entry {
         let order: UInt64

@@ -13,6 +13,8 @@ public typealias LoopWork = @Sendable () -> Void
 /// streak of turns, the next one waits until the loop has read its sockets.
 ///
 /// `@unchecked Sendable`: every member that changes is touched only on `eventLoop`, which each entry point asserts.
+///
+/// An idle loop wakes only once a second, because its periodic timers share that moment (`NIODeadline.nextSecond`).
 final class LoopTurn: @unchecked Sendable {
     /// How much local work one turn runs before it writes to the sockets.
     static let localBudget = 128

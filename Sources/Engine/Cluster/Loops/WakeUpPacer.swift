@@ -4,6 +4,8 @@ import NIOCore
 ///
 /// A wake-up costs more than most items. So a queue that gets two or more items in each `interval` is polled once in it.
 /// A lone item, or a short burst, never waits.
+///
+/// A link's connection for events uses it, and so does each loop of a node with more than two loops.
 struct WakeUpPacer {
     /// The longest that an item waits.
     static let interval = TimeAmount.milliseconds(8)

@@ -1,6 +1,9 @@
 /// Adapts hand-overs to the distance between this node, its successors and Postgres.
 ///
 /// The measure is the shortest pause so far. That one has waited for round trips alone, and not for a busy loop.
+///
+/// A hand-over is cancelled if its pause exceeds 500 ms. Each retry gets twice the time, up to 4 s, so that slots can
+/// also leave a slow node. `OfferQueue` and `ReleaseQueue` help to decide how many slots move at once.
 struct HandoverPace: Sendable {
     private var shortestPause: Duration?
 

@@ -3,6 +3,9 @@ import FluxCore
 /// Decides when a node commits a heartbeat, and which other nodes have stopped committing theirs. It does no I/O.
 ///
 /// Absence is counted in the node's own heartbeats, not in seconds. So no clock matters, and a slow disk slows everybody's count alike.
+///
+/// An idle node without peers commits no heartbeats, because nobody watches them. A shared Postgres may fail over, so
+/// there it commits a few. They show when lost commits were made, and whether the standby is missing.
 package struct Heartbeats: Sendable {
     /// How often a node polls Postgres. Each good poll allows one heartbeat.
     package static let interval = Duration.seconds(1)

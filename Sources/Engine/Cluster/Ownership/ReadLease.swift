@@ -4,6 +4,10 @@ import FluxCore
 ///
 /// The time runs from when the check was sent. A take-over that the check did not see commits later than that, and its node then waits for
 /// longer than the lease lasts (`SlotKeeper`). Times must come from a clock that counts while the machine is suspended.
+///
+/// A slot's first owner need not wait, and neither does the successor in a hand-over, because the former owner stops
+/// answering first. The read lease is off until the cluster's version says that all nodes wait. A single node needs no
+/// query for 1.5 s after each poll, because a node that joins could not take its slots that soon.
 package struct ReadLease: Sendable {
     package static let duration = Duration.milliseconds(200)
     /// Longer than the lease even if both clocks' rates are off by a tenth, which is the most that Linux lets a time daemon set.

@@ -1,6 +1,8 @@
 import FluxCore
 
 /// A message between slot keepers.
+///
+/// A message carries up to 1,024 routes. Kind 6 is retired.
 public enum SlotMessage: Hashable, Sendable {
     /// The slot is to be yours; may its state be sent?
     case offer(Slot, Epoch)

@@ -2,6 +2,12 @@
 ///
 /// The main minter follows the clock. A guild whose ids are far ahead of it, because a clock was once wrong, needs still higher ones (I2).
 /// Those come from blocks of spare worker ids, so that they do not move any other guild's ids.
+///
+/// A reservation lasts an hour plus ten times the node's uptime, up to 30 days, and is extended when ten minutes are
+/// left. The next user of that worker id begins after the reserved time, so not even the id of a retracted message
+/// returns. After a crash the node borrows a spare worker id, so that its ids still show the current time. They run
+/// ahead only if all 1,023 are taken. A message whose id is over five minutes ahead of the clock stores its true time
+/// separately.
 package struct MinterSet: Sendable {
     /// Ids that are no further ahead than this count as current. A node can also mint for at least this long without Postgres.
     package static let margin: Int64 = 5 * 60 * 1000

@@ -6,6 +6,10 @@ package enum ReadPriority: Int, CaseIterable, Sendable {
 
 /// Decides which reads of a node run, wait or are shed. Few run at a time, so that the queues behind this one, of the loops and
 /// the pool, stay short for sends. Guilds take turns. A value without I/O; times are in milliseconds.
+///
+/// A node runs 16 reads at a time for each loop, and at least 32, or fewer while more important work is late. One guild
+/// gets at most three quarters of them. Reads over the WebSocket are not slowed, because most cost less to answer than
+/// to refuse.
 package struct AdmissionQueue<Work> {
     /// The place of a running read. Give it back with `finish`.
     package struct Ticket: Hashable, Sendable {

@@ -1,5 +1,8 @@
 /// Decides which sends a lagging event loop refuses. All guilds get the same allowance, which falls while the lag stands and grows
 /// again afterwards. So only the busiest guilds meet it. A value without I/O; times are in milliseconds.
+///
+/// Each guild may send twice between two measurements of the lag, which are at least 50 ms apart. When Postgres is the
+/// bottleneck, a busy guild's sends are refused whenever a full batch is waiting in its lane.
 package struct SendThrottle: Sendable {
     /// How often the lag is to be measured.
     package static let period: UInt64 = 50

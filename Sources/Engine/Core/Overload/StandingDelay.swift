@@ -1,5 +1,8 @@
 /// Tells a standing queue from a burst or a hiccup, as CoDel does: the delay has stayed above a target for a whole interval.
 /// A value without I/O; times are in milliseconds.
+///
+/// With `FLUX_TEST_SLOW=1` a node allows ten times as long. The tests and the demo set that, because they run
+/// unoptimised on busy machines.
 package struct StandingDelay: Sendable {
     /// The delay that a queue may have, and how long it may exceed it.
     package struct Rule: Sendable, Hashable {

@@ -2,6 +2,9 @@
 ///
 /// A full line shows as a growing queue or as heavy loss. Light loss is taken for a poor radio, which sending less would not help.
 /// More is probed with padding, so a failed probe costs no picture.
+///
+/// When the queueing delay grows or loss is heavy, the estimate drops to 90% of what was delivered. Probes go up in
+/// steps of 25%, and a failed one is retried after 1 to 4 s.
 struct BandwidthEstimator {
     private struct Sent {
         var sequence = -1

@@ -2,6 +2,10 @@
 ///
 /// It begins at the key frame, and catches up at no more than twice the video's speed. Meanwhile it gives each frame the time at which it is
 /// sent, so that the browser shows it at once. A new key frame lets it skip whatever it has not sent, except the rest of a key frame.
+///
+/// A viewer who has lost a packet for good begins again. A packet that is lost on the way from the encoder holds up all
+/// viewers, until it is repeated or the next key frame comes. A full connection first only delays its viewer, whose
+/// video is paused when it has not fitted for 3 s.
 struct CacheCursor {
     struct Step {
         /// With the timestamp for this viewer.

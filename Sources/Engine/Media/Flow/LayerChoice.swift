@@ -1,4 +1,8 @@
 /// Shares one receiver's bandwidth among its videos. Each gets its smallest layer before any gets a larger one.
+///
+/// A VP8 video drops frames before it gets smaller or is paused. H.264 changes only its size, because its packets do
+/// not name their temporal layer. A video whose bit rate rises keeps its layer unless the connection has been full in
+/// the last 30 s, because the estimate may be far too low otherwise.
 struct LayerChoice {
     /// A size, and how many of its temporal layers are dropped. Each of those halves the frame rate.
     struct Step: Equatable {

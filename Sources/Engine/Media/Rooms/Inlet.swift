@@ -2,6 +2,10 @@ import FluxCore
 import NIOCore
 
 /// One RTP stream from a participant. It drops repeats and forbidden packets, and passes the rest to its feed's outlets.
+///
+/// Chromium always repeats one frame of its audio. When a sender without RED loses packets, the node reports at least
+/// 10% loss to it. The node also asks for retransmissions for up to 300 ms, unless more than three packets are missing.
+/// Bots do not get these late packets. A sender is asked for at most two key frames a second for each layer.
 final class Inlet {
     let sender: Participant
     let feed: Feed

@@ -6,6 +6,9 @@ import NIOCore
 /// What the switchboards of a node share. Each has a thread of its own, and all have one port. Safe from every thread.
 ///
 /// ICE usernames and SSRCs name their switchboard, so only the paths of browsers need a table.
+///
+/// A new room goes to the thread with the fewest seats. Only the first thread reads the sockets, so a slow room there
+/// delays the others.
 final class Shards: Sendable {
     /// The numbers behind the gauges.
     struct Load {

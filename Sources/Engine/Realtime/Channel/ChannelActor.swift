@@ -8,6 +8,9 @@ import FluxStore
 ///
 /// Runs on the loop of its slot, with its guild. The work is spread over extensions: sending, editing, reactions, reading. They check
 /// a command, and `ChannelWriter` carries it out.
+///
+/// A pin's row is written after its MESSAGE_UPDATE and its notice, in the same lane. If the row is stored, those two
+/// are stored as well.
 distributed actor ChannelActor: KeyedActor {
     typealias ActorSystem = ClusterActorSystem
 

@@ -3,6 +3,13 @@ import FluxCommands
 import FluxCore
 
 /// The calls of the message path by number. A number never changes its meaning.
+///
+/// A read of history or pins may have the body `{"ids":true}`. If its messages exceed 1 MiB, the reply then has status
+/// 206 and an id in place of each message.
+///
+/// Call 6 reads the newest page, from cluster version 0.7 on. It carries the version of the caller's copy, or 0, and
+/// the command as a record. Its reply has the page's version, or 0 for a page that must not be kept, and then the page
+/// unless the caller has it.
 enum ChannelCalls {
     /// Sends a message; answered when it is durable. Who sends several without waiting sees them in that order.
     static let send = ActorCall<ChannelActor, SendRequest, Sent>(number: 1, keepsOrder: true)

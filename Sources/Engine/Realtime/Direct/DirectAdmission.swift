@@ -6,6 +6,12 @@ import FluxStore
 ///
 /// It is decided anew for each write, from what is stored. Two people and all their guilds have a say in it, on whichever nodes
 /// they live, so a cached answer could outlast a loss of access whose notice got lost (I7).
+///
+/// A node checks the waiting writes of all its DMs in one statement, and under load gathers them for up to 2 ms. A
+/// write fails with 503/130000 if Postgres does not answer within 10 s.
+///
+/// The blocker's actor tells the DM of a block, which ends their call. In case that notice gets lost, a DM with a call
+/// also looks for a block every 5 s, and the block's response waits 7 s if the DM does not confirm it.
 package enum DirectAdmission: Equatable, Sendable {
     case allowed
     case refused

@@ -1,6 +1,10 @@
 import FluxCore
 
 /// The entries of a DM that were committed before a user's owner began, and that a relay of the former owner has not shown.
+///
+/// Each event carries a digest of the user's stored state, which shows what a session has seen. The new owner sends the
+/// missing events first. It also reads the receipts of the last two minutes from Postgres, and after 15 s asks for
+/// presences again.
 package struct DirectGap: Equatable, Sendable {
     /// The last entry that the relay has shown; of sequence 0 if none.
     package let shown: ChannelHead

@@ -5,6 +5,10 @@ import FluxStore
 /// Whom a guild's members have blocked, so that the guild asks `Contact` without a query. A value without I/O.
 ///
 /// It also has the blocks of people who are no members, because those may join.
+///
+/// They are read again when a member's actor reports a change. A presence and a shared page of the member list name the
+/// blocked members, so only their sessions need extra work. A session gets no page that is older than its snapshot of
+/// the guild, because that page may not know the member yet.
 struct GuildBlocks {
     /// Whom each member has blocked. No set is empty.
     private(set) var blocked: [UserID: Set<UserID>] = [:]

@@ -10,6 +10,19 @@ import struct NIOCore.Scheduled
 /// permission change and a send meet here.
 ///
 /// `@unchecked Sendable` is sound because only that loop touches it: it is handed to actors of the same slot alone.
+///
+/// This work still takes a pass over all members in one turn:
+/// - Creating or deleting a channel, changing what `@everyone` may see, deleting or restoring a role, ending an undo,
+///   turning the rules off, and moving a scheduled event into a private channel.
+/// - The deletion of the owner's account, and a new owner's announcement of who is offline.
+/// - The first change of a member while an undo's preview runs, which may copy them all.
+/// - Collecting the ids for a request for all members, all who are online or all matches of a name, and for the READY
+///   of a client that asks for presences without lazy members. A session's next request waits until its client has
+///   taken all chunks of the last one.
+///
+/// A member with an overwrite of their own who leaves costs an update of one channel for each cached set of roles. A
+/// departure's cost also grows with the members of all their active threads. Loading a small guild compiles all its
+/// filters in one turn.
 final class GuildHome: Conversation, @unchecked Sendable {
     let guildID: GuildID
     unowned let loop: RealtimeLoop

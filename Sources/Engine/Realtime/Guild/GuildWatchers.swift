@@ -6,6 +6,10 @@ import FluxCore
 /// Only of members who listen, or have listened lately, changes of access are told. To know one too many does no harm; none is
 /// ever missed: the end of a session that an earlier owner had counted takes nobody away, and a relay begins anew if listeners
 /// of its own were not known when such a change was told (`knew`).
+///
+/// When the owner forgets a member who has stopped listening, a node that still has a session of theirs invalidates it
+/// (I7). The events of an invite or a private thread also name readers who are not listening, because a new owner does
+/// not yet know who is (I6).
 package struct GuildWatchers {
     private var counts: [NodeID: [UserID: Int]] = [:]
     /// Where the guild's stream stood when each member was first counted. No more than the guild has members.

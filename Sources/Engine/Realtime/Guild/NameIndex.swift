@@ -5,6 +5,8 @@ import Foundation
 ///
 /// Results go by id, so each block holds a range of ids, and sorts their names. A search takes a binary search in each block, and stops
 /// when it has enough. A change costs one block.
+///
+/// A name takes 24 bytes.
 struct NameIndex {
     /// How many members a block begins with. It has at most three names of each, and is split when it has four times as many.
     static let blockSize = 1_024

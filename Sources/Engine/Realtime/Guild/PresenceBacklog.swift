@@ -5,6 +5,9 @@ import OrderedCollections
 ///
 /// Relays hold only a stream's last events. A flood of presences pushes out what a relay needs to catch up, and all its sessions
 /// would begin anew. So presences are not published while no session hears them, and those that a new owner learns go a few at a time.
+///
+/// After an owner's death, nobody knows whom the sessions show as online. So after 15 s the new owner gradually
+/// announces again who is offline.
 struct PresenceBacklog {
     /// Up to this many members, every change is published at once.
     static let smallGuild = 250

@@ -5,6 +5,9 @@ import FluxCore
 ///
 /// The guild's owner does not know who follows what. Every change of a list is an event in the guild's stream, so the loop asks again
 /// when that has moved: at most once a second for a range, however many follow it. A new owner is asked like the last one.
+///
+/// Rows are held back until the session has passed the guild's last change before them, which may have taken access
+/// away (I7). Only the number of connections limits the distinct ranges.
 final class LoopMemberLists {
     /// After how many milliseconds a range is asked for though nothing has happened, so that the guild keeps its members sorted.
     static let keepAlive: UInt64 = 20_000

@@ -4,6 +4,9 @@ import FluxCore
 ///
 /// The members stand in blocks, and each block remembers how many of its members view a channel. So a change costs one block, and a
 /// range costs a step for each block and the blocks that it touches.
+///
+/// The owner sorts the members and finds a channel's viewers over many turns, while the requests wait. A new owner
+/// refuses for up to 30 s while it asks who is online, because the list would show people as offline.
 struct MemberOrder {
     /// A block with more members is split.
     static let blockSize = 512

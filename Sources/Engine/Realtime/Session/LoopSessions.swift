@@ -6,6 +6,10 @@ import FluxCore
 /// The sessions of one event loop: the shell around their `SessionLife`. Confined to its loop.
 ///
 /// The node's directory names this loop for every settled session that is here, or on its way here from another loop.
+///
+/// A loop opens 256 sessions at a time, which share their queries and calls. A guild's snapshot is late after 10 s, or
+/// after 3 s from 15 s after IDENTIFY on. A bot's guilds follow 16 at a time. A stopping node hands over the sessions
+/// that have no connection, 32 MiB at a time, to leave room in the links' queues.
 package final class LoopSessions<Host: SessionHost> {
     package typealias Session = Host.Session
 

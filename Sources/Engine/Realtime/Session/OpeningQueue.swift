@@ -6,6 +6,8 @@ import FluxCore
 ///
 /// A session's guilds are not known when it comes, so a short queue is served in order of arrival. The shell sorts a long one into
 /// a line for each guild, and these take turns. A value without I/O; bounded. Times are in milliseconds.
+///
+/// One guild gets at most half of the queue once more than 1,024 openings wait.
 package struct OpeningQueue<Element> {
     private typealias Line = Deque<(element: Element, since: UInt64)>
 

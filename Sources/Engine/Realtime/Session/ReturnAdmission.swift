@@ -1,5 +1,15 @@
 /// Decides how many of the clients that have lost their session may open a new one on a loop. A value without I/O; times are in
-/// milliseconds. "Returning clients" in docs/internals/recovery.md gives the reason for each rule.
+/// milliseconds.
+///
+/// - As many openings may be unfinished as the loop has finished in the last 3 s, between 64 and 1,024. They finish in
+///   time (`ClientTimeout`) even if the rate falls to a tenth.
+/// - Only 16 may be while a guild loads, or the loop lags by half a second, because openings would delay the messages
+///   of everybody who is still connected.
+/// - One client a second is always admitted, so that new clients do not keep returning ones out.
+///
+/// A session may have moved away before its node died. So before it builds a whole READY, the loop asks the user's
+/// actor where the session is. It runs 128 such lookups at a time, and skips one if 128 clients are queued or it cannot
+/// begin within 3 s.
 package struct ReturnAdmission {
     private let places: Int
     /// Admitted clients that have not identified yet.

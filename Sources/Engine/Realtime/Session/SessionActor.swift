@@ -8,6 +8,9 @@ import NIOCore
 /// Speaks for one session in the cluster, and opens it: puts READY together from what the user and the guilds say (protocol 7.7).
 ///
 /// Lives on the session's node and loop. A session that moves gets a new one, and tells its user the address.
+///
+/// The key in a session's address is the session's id, with the node bits set to the node where it lives now. The slot
+/// in that address names its loop. Calls 20 and 51 end with that address, and call 20 also with the login.
 distributed actor SessionActor: KeyedActor {
     typealias ActorSystem = ClusterActorSystem
 

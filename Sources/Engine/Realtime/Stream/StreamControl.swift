@@ -3,6 +3,8 @@ import FluxCore
 /// An action that subscribing sessions take at a point of a stream, besides passing on the event that carries it.
 ///
 /// Controls travel in the stream itself, so that a change of access takes effect for every later event and no earlier one (I7).
+///
+/// Earlier events that are still buffered for a member who loses access are sent at once.
 public enum StreamControl: Sendable, Equatable {
     /// Guild stream: which channels these members may view changed.
     case access([AccessChange])

@@ -2,6 +2,8 @@ import FluxCore
 
 /// One loop's subscribers of every stream: an event reaches the loop once and is handed to each subscriber here,
 /// without a hop, a task or an allocation per subscriber. Confined to its loop.
+///
+/// Sessions without READ_MESSAGE_HISTORY are checked one by one, because they must not get older messages' content.
 package final class SubscriptionRegistry {
     private var streams: [StreamKey: StreamSubscribers] = [:]
     /// Decides for the subscribers that watch channels.

@@ -14,6 +14,18 @@ import FluxStore
 /// `@unchecked Sendable` is sound because a world is made, run and dropped by one thread; closures that it hands to the engine's
 /// values are called by these values, on that thread. For the same reason what nearly every event touches, here and in what
 /// stands in the world, is `@exclusivity(unchecked)`: the checks cost a twentieth of the time.
+///
+/// People also lose access to their DMs in each of five ways, while the link to the DM's owner is cut. No read may pass
+/// a read lease once a successor serves the slot, so nodes read many times a second, and just before they hear of a
+/// loss.
+///
+/// Only sessions hop between a node's two loops. Offers of slots are not queued, a full lane refuses a write at once,
+/// and only sends use the real `StalledCalls`. The read cache's answers are checked, but clients are answered from the
+/// database. Unread counts omit DMs, threads, blocks, categories, large guilds and READY's deleted tails. After a gain
+/// of access, a count is not checked until the server sets it again.
+///
+/// The check of I7 allows a late event that was decided before the loss of access. It also allows one from an owner
+/// that does not yet know that it has lost its slot, because that event cannot be committed.
 final class ChatWorld: @unchecked Sendable {
     let configuration: SimulationConfiguration
     let bug: PlantedBug?

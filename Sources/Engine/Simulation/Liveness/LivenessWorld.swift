@@ -2,6 +2,8 @@ import FluxCluster
 import FluxCore
 
 /// One fault that lasts, in a cluster without clients. Service has to return while the fault is still there.
+///
+/// A slow disk must make no node unready, and a flapping node must stay out.
 public struct LivenessWorld {
     /// What happens to one node.
     public enum Fault: CaseIterable, Sendable {

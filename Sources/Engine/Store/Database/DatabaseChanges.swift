@@ -7,6 +7,10 @@ import NIOConcurrencyHelpers
 /// A heartbeat is no change. Take `count` before you read the database, and wait with it afterwards. Then no commit in between is missed.
 ///
 /// Plain messages, reactions, read marks and their indexing are *routine* commits. Few jobs get work from them, and the others follow `withoutRoutine`.
+///
+/// Postgres tells a node only how many writing transactions have ended, in all its databases. So heartbeats and routine
+/// commits count themselves, and the node subtracts them. A job that waits for a time sets no timer, which a jump of
+/// the clock would make late. The node compares that time with the clocks every second.
 package final class DatabaseChanges: Sendable {
     /// What the node reads once a second.
     package struct Observation: Sendable {

@@ -1,6 +1,8 @@
 /// Keeps work that has timed out from being repeated unchanged for ever. It does no I/O.
 ///
 /// Work that can be divided gets a smaller piece, and any call gets more time. Work is known by the name of its query.
+///
+/// Timeouts are longer until a node is ready (`StartingPhase`), and a migration has none in effect.
 struct RetryLimits: Sendable {
     static let longestFactor = 64
     /// Longer than the pause before any retry. A success changes nothing, because it may be that of a smaller input.

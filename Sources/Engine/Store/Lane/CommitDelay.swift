@@ -3,6 +3,8 @@
 /// They wait until they are as many as were lately unacknowledged at once. Senders that await their responses are all back by then, so
 /// they do not wait for the timeout, and a single sender never waits. With independent senders the number grows with each commit, by
 /// those that arrive during it, until the timeout limits it.
+///
+/// Any change other than a message or a read mark ends the wait.
 struct CommitDelay {
     private let timeout: Duration
     private let batchRows: Int

@@ -2,6 +2,9 @@ import FluxCore
 
 /// The statements around a batch: the fence that lets it commit only while the lane is what we believe, and the
 /// resolution that makes every earlier batch impossible before it says what is in.
+///
+/// The fence's key changes with every 64th batch, so that a batch does not walk the row versions that an old snapshot
+/// keeps.
 struct LaneFence: Sendable {
     let identity: NodeRun
     let lane: Int

@@ -9,6 +9,12 @@ import Logging
 /// It is the installed server's `initdb` and `postgres`, on a Unix socket in the data directory that only this user can
 /// reach, and, if asked for, on a port of the loopback with a password. It never runs as root. It is watched and started
 /// again when it dies; it survives the death of the node and is adopted by the next one; `stop` stops it.
+///
+/// The node gives up its reserve, the file `postgres/ballast`, if less than 17 MiB are free when it starts Postgres or
+/// `flux admin` deletes something, and makes it again once 128 MiB are free.
+///
+/// Under a node that is root, it runs as `postgres` or `nobody`, with its data in `/var/lib/flux/` if that user cannot
+/// enter the data directory. It allows 100 connections more than its node may use, and at least 200.
 public final class PrivatePostgres: Sendable {
     /// How a private server is set up.
     public struct Configuration: Sendable {

@@ -1,6 +1,10 @@
 import FluxCore
 
 /// The share of the index that each large guild and channel has, by Postgres's last `ANALYZE`. It changes a search's cost, never its hits.
+///
+/// A search does not filter by the tags of places that hold 90% of all entries, where that costs more than it saves. A
+/// search in more than 128 guilds and conversations first merges the GIN index's pending list, which each round would
+/// otherwise compare with every tag.
 actor SearchStatistics {
     private static let lifetime = Duration.seconds(60)
 

@@ -3,6 +3,17 @@ import FluxCore
 /// The words that occur in the index, in their plain form. A search asks it which forms of a word are worth looking for.
 ///
 /// It only saves work: whether a message matches depends on that message and the query alone. So it reveals nothing of other messages.
+///
+/// Where an accent changes the stem, as in `mangé`, the entry holds that stem itself. The indexer tags a message with
+/// the languages that have the most stop words in it. With fewer than two, its language is uncertain. A form counts in
+/// these messages:
+/// - An English stem, and any form in another script, counts everywhere.
+/// - A French, German, Portuguese or Spanish stem counts in that language. One of 4 bytes or more also counts where the
+///   language is uncertain, and one of 8 bytes or more everywhere. Another stem counts only in its language.
+/// - An ending counts in messages that are not clearly English. If the word has no accent, and it or its form has fewer
+///   than five letters, the message must have an accent or another language's stop words.
+/// - A compound counts in a language with compounds. For a word with an accent or at least five letters, it also counts
+///   where the language is uncertain.
 struct SearchVocabulary {
     /// A word that a searched one also finds.
     struct Form {

@@ -1,6 +1,9 @@
 import FluxCore
 
 /// What a node's indexer remembers of recent words, so that it stems and looks for only the new ones.
+///
+/// Writers of the vocabulary take turns under one advisory lock, so none drops a word that another is adding. Dropping
+/// a word raises `search_words_version`, so that no node trusts the words that it remembers.
 struct SearchWordCache {
     /// Each cache holds up to twice as many words, which takes about 20 MB in all.
     private static let generationLimit = 20_000

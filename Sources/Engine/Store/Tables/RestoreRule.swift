@@ -1,6 +1,9 @@
 /// What a restore takes over from the database that it replaces, for one table. `RestoredAccess` runs the rules.
 ///
 /// In their SQL, `t` is a restored row, and `n` the replaced database's row with the same key. `newer_X` is a copy of that database's table X.
+///
+/// A restore takes a missing row for revoked only if the replaced database has its guild, channel or account, and has
+/// not lost the time at which the row was made.
 struct RestoreRule: Sendable {
     /// A copy of rows of the replaced database. Columns that its schema lacks are null, and a table that it lacks is empty.
     struct Copy: Sendable {

@@ -1,6 +1,8 @@
 /// Undoes what a clock that has gone back leaves in the database.
 ///
 /// Each repair is harmless if it is the present time that is wrong.
+///
+/// After a jump, jobs with long intervals run at once, which renews keys and certificates.
 package struct ClockRepair: Sendable {
     private let database: Database
 

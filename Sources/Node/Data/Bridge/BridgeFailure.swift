@@ -95,6 +95,10 @@ struct BridgeFailure: Equatable {
 
 /// Finds out whether failures that look like an outage concern only the first change that waits for Discord. They do if later
 /// messages arrive while that change keeps failing. So an outage skips nothing.
+///
+/// The bridge skips a refused message once a later one has arrived, and a message without a response once five have.
+/// After three attempts without a response, it sends files as links. If the first message gets through after all, the
+/// bridge withdraws the later ones from Discord and sends them again in order, without their reactions.
 struct BridgeAttempts {
     enum Step: Equatable {
         case first(withFiles: Bool)

@@ -6,6 +6,12 @@ import NIOConcurrencyHelpers
 
 /// Downloads the files of one channel's messages from Discord. One that fails or is slow stays a link for now, so that it holds up
 /// no other message. Its message is stored among the retries, whose downloads run in the background, one message at a time.
+///
+/// A retry must not bring back a file that somebody has removed in Flux. So it fetches only the files for which a
+/// stand-in remains: a link that the bridge put into the text, or the still image that an import left of a GIF. A link
+/// preview that Flux made is no stand-in. Its stored JSON begins with `type`, and that of an imported embed never does.
+/// An edit on Discord likewise brings only new files, and starts again if a file was removed during its downloads. When
+/// a channel leaves the bridge, its remaining retries wait in `moved_messages` for the next move.
 final class BridgeFiles: MediaSource {
     private typealias Files = DiscordDownloads.Files
 

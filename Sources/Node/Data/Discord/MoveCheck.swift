@@ -2,6 +2,10 @@ import FluxCore
 import FluxStore
 
 /// How much of what the moves of a guild have read is stored. It holds one page of the manifest at a time.
+///
+/// It ignores what a move leaves out on purpose, such as boost notices. In a cluster, "Check again" asks all nodes for
+/// their files, while `flux import` looks only at its own node. A later move reads again the messages that lack
+/// something (`FileRepair`).
 struct MoveCheck {
     enum Kind: String, CaseIterable { case messages, files, pins, channels, threads, overwrites }
 

@@ -6,6 +6,10 @@ import FluxStore
 /// Writes one surveyed guild: `begin`, each channel's `history`, `flush` and `finish`.
 ///
 /// A new guild's own rows come last, in one transaction. A guild that is here already gets its new parts first, from its actor.
+///
+/// A first import writes about 500 messages in each transaction (`MessageBatch`), and a later one 100
+/// (`AdditionBatch`). A placeholder may belong to several guilds, which `placeholder_uses` lists. When its last row
+/// goes, a trigger blanks it.
 final class GuildImport {
     let survey: ExportedGuild
     let database: Database

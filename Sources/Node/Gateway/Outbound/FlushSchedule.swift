@@ -32,6 +32,9 @@ struct FlushState {
 /// length of a step. So a loop with many busy connections makes fewer and larger writes, instead of filling its core with them.
 ///
 /// A connection waits for one tick at most, and stands at most once in each of the other two queues (I8). A write takes all that it holds, so order is kept.
+///
+/// A step writes to at most 32 connections. Each second, a loop writes presences to at most 16,000 connections, and
+/// unread events have the same limit.
 struct FlushSchedule<Connection: PacedConnection> {
     private typealias Delayed = Deque<(due: NIODeadline, connection: Connection)>
 

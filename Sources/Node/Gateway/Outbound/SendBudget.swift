@@ -4,6 +4,8 @@ import NIOCore
 ///
 /// A connection is counted only while its socket takes nothing, so one that keeps up is never in here. Above the limit, those that
 /// have waited for `patience` go first, so that they cannot crowd out clients that read. Among equals the largest goes first.
+///
+/// Each loop has an equal share of `limits.send_memory`, which a single connection may exceed.
 struct SendBudget<Connection: AnyObject> {
     /// Longer than a client on a poor network needs for one write.
     static var patience: TimeAmount { .seconds(5) }

@@ -2,6 +2,15 @@ import FluxCore
 import FluxStore
 
 /// Decides, from one node's rounds of checks, when an alert begins and ends. It counts rounds, so no clock can mislead it.
+///
+/// A problem that returns within two days must stay away four times as long to end again, up to a day, so it is
+/// reported only a few times. A warning that becomes a problem more than an hour later is reported again. All times but
+/// those two days count rounds of `alerts.interval`. The mail server is checked every hour, and after each failed mail.
+/// The doctor's advice on the operator's choices raises no alert.
+///
+/// Mail counts as failing when the mail server refuses the node, or two addresses in a row. A node that was drained, or
+/// that keeps failing and returning, counts like a stopped one, and removing a node ends its alerts. A server that was
+/// off for over a day looks like a jump of the time.
 struct AlertRules: Sendable {
     /// A problem lasts once so many rounds have found it, and has ended once so many in a row have not.
     static let rounds = 3

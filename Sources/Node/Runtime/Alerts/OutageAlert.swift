@@ -2,6 +2,8 @@ import FluxCluster
 import FluxStore
 
 /// Decides when to tell administrators that Postgres cannot commit. That alert cannot be stored until the outage is over.
+///
+/// The live node with the lowest number reports it from memory.
 struct OutageAlert: Sendable {
     /// The finding that this node tells of, until it is stored.
     private(set) var unsaved: Finding?

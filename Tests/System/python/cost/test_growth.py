@@ -1,5 +1,9 @@
 """An everyday action reads about as many of Postgres's buffers after five years as after half a year, and sends a tab as many events.
-No read of messages is planned again."""
+No read of messages is planned again.
+
+Only the loading of a guild may cost more, because it grows with the number of members. The work that follows a response counts too,
+such as a ban's purge. Planning does not count, because a connection's first plan on `messages` reads the catalogue of every partition.
+"""
 import itertools
 import json
 import os

@@ -1,3 +1,7 @@
+// The key `flux.ended` stays until the deletion is done, so that the next page finishes an interrupted one. A logout
+// asks before it deletes drafts and unsent messages. Without an answer it goes on after a minute, because the person
+// may have left.
+
 import { fetchJson } from "../api/http";
 import { Database, storeNames } from "../database/database";
 import type { Id } from "../model/types";

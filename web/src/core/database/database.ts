@@ -1,3 +1,12 @@
+// A channel's messages are deleted when the user loses access, and an archived thread's at the next READY.
+//
+// A stored message holds copies of its people, and the channel's log does not tell when they change. So they count as
+// unconfirmed until the server has sent them again: as members, or else by `GET /users/{id}`. The next save then
+// replaces their former names. A channel that is not opened keeps them.
+//
+// The last READY, member list and authors are kept as parts (protocol 10.10), in the records `parts EVENT` of `state`.
+// A record is deleted when one of its guilds or channels is gone.
+
 import { type Change, Journal, type StoreName } from "./journal";
 
 /**

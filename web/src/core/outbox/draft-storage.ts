@@ -1,3 +1,5 @@
+// The message field keeps chosen mentions as ranges, and drafts store them as they are sent, such as `<@1>`.
+
 import type { Database } from "../database/database";
 import type { Id } from "../model/types";
 import { fileOf, readStoredFile, storeFiles } from "./file-memory";

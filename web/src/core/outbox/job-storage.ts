@@ -1,3 +1,6 @@
+// Drafts and jobs store the originals of photos, with the choice as `shrinks`. A stored file's `bytes` is an
+// `ArrayBuffer`, or a `Blob` if more than 8 MiB were saved at once.
+
 import type { Database } from "../database/database";
 import { readStoredFile, storeFiles } from "./file-memory";
 import type { Job } from "./queue";

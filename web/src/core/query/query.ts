@@ -1,3 +1,7 @@
+// An outdated query is fetched at once only if a view is reading it. Call `invalidate` only for what no option can say,
+// such as a retry button. With `isThrottled`, events cause three requests at once, and then one in three seconds.
+// `common.ts` has the queries for a user, a channel and a message.
+
 import { queryString } from "../api/http";
 import type { GetPattern, IdsOf, QueryOf, ResponseOf, WritePrefix } from "../api/route-types";
 import { onEach, subscribe } from "../event-bus";

@@ -1,3 +1,7 @@
+// The client watches the channels on screen and, for 30 seconds, the last three that the user left. A hidden tab
+// watches none. The last message id of any other guild channel is only a lower bound, so "Mark as read" acknowledges an
+// id three seconds in the future, which the server lowers.
+
 import { emit, type Handlers } from "../event-bus";
 import type { Id } from "../model/types";
 import { Cell, Computed } from "../reactive";

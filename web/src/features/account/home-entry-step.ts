@@ -1,3 +1,7 @@
+// The link is `/login/home?home=HOME&user=ID&next=PATH`, where `user` is the id at home and `next` a path on this
+// origin. That page never creates an account without a click. The list of other servers is not saved, so it is missing
+// after an offline start.
+
 export interface EntryFacts {
   /** The link's home, and the id there of whoever pressed it. An older home names nobody. */
   home: string;

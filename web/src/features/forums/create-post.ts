@@ -1,3 +1,5 @@
+// Posts do not use the outbox, so creating one needs a connection.
+
 import { fill } from "../../core/fill";
 import type { Channel, Id, Message } from "../../core/model/types";
 import type { Draft } from "../../core/outbox/outbox";

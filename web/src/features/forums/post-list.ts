@@ -1,3 +1,6 @@
+// Only posts near the viewport are watched, so the first page is fetched again when the reader returns to the top. A
+// search ends after 10,000 hits.
+
 import { subscribe } from "../../core/event-bus";
 import { isPinned } from "../../core/model/forum";
 import { isAfter } from "../../core/model/ids";

@@ -1,3 +1,5 @@
+// The names of emoji load on first use, so a desktop notification may show a name until then.
+
 import { isEscaped, isInWord, Scanner, shrug } from "./scanner";
 import type { Block, GuildPage, Inline, Style } from "./tokens";
 

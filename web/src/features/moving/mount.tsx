@@ -1,3 +1,6 @@
+// A template can have up to 4 MiB. The browser stores no token of Discord's, and shows the problems of an import only
+// in English.
+
 import { claimStrings } from "strings/claim";
 import { movingEntryStrings } from "strings/movingEntry";
 import { getStrings } from "../../core/i18n/strings";

@@ -1,3 +1,5 @@
+// The default messages and the errors of the bundled plugins stay in English.
+
 import { pluginEntryStrings } from "strings/pluginEntry";
 import { getStrings } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";

@@ -1,3 +1,10 @@
+// The gate runs in an audio worklet. The first call downloads the weights of Silero VAD (1 MB). Until then, or in a
+// browser that is too slow, the gate goes by the level above the room's noise.
+//
+// RNNoise (130 kB) runs in the same worklet, and its delay counts towards the gate's lookahead. If the models take more
+// than 40% of the time, RNNoise is paused first. The browser's own suppression stays on, and voice messages have only
+// that.
+
 import { type Denoiser, denoiserDelay } from "./speech/denoiser";
 import { LevelDetector } from "./speech/level-detector";
 import type { SpeechDetector } from "./speech/speech-detector";

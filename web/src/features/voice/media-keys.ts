@@ -1,3 +1,6 @@
+// To get the play key, the page plays a silent file. That takes the key from music players, which is why it is a
+// setting.
+
 import { voiceStrings } from "strings/voice";
 import { getStrings } from "../../core/i18n/strings";
 import { voiceFlags, voicePermissions, wantsCamera } from "./local-media";

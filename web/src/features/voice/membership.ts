@@ -1,3 +1,7 @@
+// The page never undoes a moderator's action. A reload rejoins the call if it takes less than a minute. When a call is
+// answered from a notification, the page asks the service worker which call to join, so that no link can open the
+// microphone.
+
 import type { Id } from "../../core/model/types";
 
 /** A voice channel, or with no guild a call. */

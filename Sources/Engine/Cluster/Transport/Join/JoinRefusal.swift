@@ -1,6 +1,8 @@
 import FluxSecurity
 
 /// Why a node is not let in.
+///
+/// Reason 2's details give the node's oldest and current version, and reason 10's say why it cannot decide yet.
 public enum JoinRefusal: Error, Hashable, Sendable, WireCodable, CustomStringConvertible {
     /// Kind of its frame.
     static let frameKind: UInt8 = 18

@@ -1,6 +1,8 @@
 import FluxSecurity
 
 /// The first frame of a connection, from the dialler.
+///
+/// The hello and the welcome both end with an empty list, which means nothing.
 struct LinkHello: WireCodable, Equatable {
     /// The versions that the dialler speaks.
     var versions: WireVersionRange

@@ -1,4 +1,7 @@
 /// Why a node does not take a connection, or ends one. It is sent to the peer before the connection is closed.
+///
+/// A node shows an unknown reason by its number. Reason 2's details say how a frame broke the protocol, and reason 3's
+/// give the refusing node's oldest and current version.
 public enum LinkRefusal: Error, Hashable, Sendable, CustomStringConvertible {
     /// The received bytes are not the Flux protocol.
     case notFlux

@@ -6,6 +6,10 @@ import FluxStore
 ///
 /// A value without I/O. It stays empty until somebody reads. What is missing is loaded as a `Fill`, and merged twice: into a copy from
 /// the fill's start, which answers those who waited, and into the channel's cache, which leaves out what has changed meanwhile.
+///
+/// An import clears the channel's cache, and a changed account clears all caches. Readers who have no reaction on the
+/// newest page share its bytes (`CachedPage`), of which other nodes keep copies (`PageCopies`). A poll, an automatic
+/// copy, or a message with over 1,000 reactions costs each reader a query.
 package struct ReadCache: Sendable {
     /// How many seqs it reaches back.
     package static let window: SequenceNumber = 500

@@ -5,6 +5,13 @@ import FluxCore
 import FluxStore
 
 /// A deleted guild returns. Its stream has no listeners, so its members' actors bring it back to their sessions, as after a join.
+///
+/// Readers treat a restorable guild as deleted, its timed work waits, and no change of an account reaches it. So its
+/// restoration removes the members who cannot return.
+///
+/// When a guild of over 200 members is deleted or restored, only the members whose actors are loaded get a notice. The
+/// others read their guilds when they are loaded. A restoration also tells bots, people who close new guilds to DMs,
+/// and people who were seen in the last hour, because after a node's death a session may be without its actor.
 struct RestoredGuild: SubjectChange {
     func statements(_ state: GuildState) -> [Statement] { Statement.restoreGuild(state.id) }
 

@@ -5,6 +5,10 @@ import FluxStore
 ///
 /// It compares the sponsors' rights before and after a plan, so no operation has to know of it. Only a loss suspends: what
 /// the owner has adopted, or what had no right before the upgrade, goes on working until its sponsor loses something.
+///
+/// `suspended_bots` keeps what a suspended bot gets back. Triggers queue locked and deleted accounts in
+/// `sponsor_reviews`, because these also concern guilds that the person has left, and a restore locks accounts while no
+/// node runs.
 struct SponsorReview {
     /// A change of roles or channels is checked for so many possible readers of secrets.
     private static let readerLimit = 1_000

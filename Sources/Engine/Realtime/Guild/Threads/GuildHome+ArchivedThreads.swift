@@ -3,6 +3,10 @@ import FluxCore
 import FluxStore
 
 /// Which archived threads and posts are in use. No others stay in memory, so a guild pays only for its active ones.
+///
+/// The others are marked as unloaded in Postgres. The mark is removed before the thread's log grows, so the next owner
+/// knows every head that a relay may have missed (I6). The relays are told that head too, or the next owner would
+/// assume a gap and end their sessions.
 struct ThreadUses {
     struct Use {
         var count = 0

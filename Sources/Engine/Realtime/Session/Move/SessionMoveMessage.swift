@@ -8,6 +8,9 @@ import FluxCore
 /// holder keeps the session until `settle`, and the taker sends its client nothing before `settled`. A holder that ends says `offer`
 /// of sessions whose clients are away, and the taker asks for them likewise. Before it leaves it says `confirm`: with `heard` it knows
 /// that no `settled` of it is lost with the link.
+///
+/// The holder is the node that has the session, and the taker is the node that it moves to. A repeated `settle` gets
+/// the same answer, and a later `ask` replaces an earlier one. `dispatches` go in frames of about 512 KiB.
 package enum SessionMoveMessage: WireCodable {
     /// A client with the last dispatch `sequence` wants its session.
     case ask(ticket: UInt64, key: SessionKey, userID: UserID, sequence: UInt64)

@@ -4,6 +4,10 @@ import FluxCore
 /// What has yet to be stored and pushed of a DM's calls. A value without I/O: its owner takes `next`, and reports it as `done`.
 ///
 /// A call's row is stored before its message, and deleted after the message has ended. So no owner's death leaves a call ongoing.
+///
+/// If the caller may no longer write in the DM, the call goes on without a message. The row is renewed every 30 s. A
+/// new owner that finds it continues the call if somebody is still in it and the row is at most two minutes old.
+/// Otherwise it ends the call at the row's time.
 struct CallJournal {
     struct Ring: Equatable {
         var state: RingChange.State

@@ -4,6 +4,9 @@ import OrderedCollections
 /// The corrections that the void entries of a channel's log still call for (I5). Their subjects were shown in a state that was never
 /// committed. No later entry gives the real state, because the owner that showed them died first. Entries are added in log order. A value
 /// without I/O.
+///
+/// A new owner loads the channels with voids at once, because nobody may call them. A relay keeps its last 1,024 events
+/// for five to ten minutes. If it no longer has one that it must retract, its sessions get INVALID_SESSION.
 public struct UnansweredVoids: Sendable, Equatable {
     /// Messages of which it has to be told what they are, or that they are gone; in the order of the voids.
     public private(set) var messages: OrderedSet<MessageID> = []

@@ -1,6 +1,9 @@
 import FluxCore
 
 /// A moderator's search of a guild's members. It finds names by their bigrams, and no actor takes part.
+///
+/// A query of one character reads all of the guild's names, and the exact total costs time in proportion to the
+/// matches.
 package struct MemberSearch: Sendable {
     package enum Order: String, Sendable {
         case newest, oldest, account, name, invite

@@ -3,6 +3,10 @@ import FluxCore
 /// The steps that read a `HistoryPage`: first its messages, then their reactions, polls and quotes with the lease.
 ///
 /// The first attempt assumes small extras. Where that proves wrong, the read begins again without that assumption.
+///
+/// When all connections are busy, up to eight waiting pages share their round trips. So a slow page delays only pages
+/// that would have waited anyway. Most messages become the small `TextMessage`, which must give the same bytes as
+/// `Message` (`PageEncodingTests`).
 struct PageRead: Sendable {
     typealias Step = ReadStep<HistoryPage>
 

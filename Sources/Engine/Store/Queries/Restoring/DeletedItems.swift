@@ -1,6 +1,10 @@
 import FluxCore
 
 /// Reads the restorable channels, threads and roles, and ends their period.
+///
+/// A guild's own row has the id 0. Overwrites wait in `deleted_overwrites` until both their channel and their role
+/// exist, so the order of restorations does not matter. A restorable channel's actor still removes content, so bans and
+/// retention use their usual code.
 package struct DeletedItems: Sendable {
     /// Items that one statement releases. Each may have over a thousand threads.
     private static let pieceSize = 20

@@ -1,6 +1,10 @@
 import FluxCore
 
 /// The messages of one deletion that stay restorable, and the writes that keep them. These go through the lane of the channel's slot.
+///
+/// A restoration goes through 100 rows at a time. Each of its transactions notes that the channel owes an event, so a
+/// new owner still sends it (I12). A change of a retention policy is an item too, which holds the former policy
+/// (`RetentionHistory`). Plugins' posts have no item, and a job deletes or restores them with their sources.
 package struct KeptDeletion: Sendable {
     /// Nil for a plugin's post, which has no item.
     package let guildID: GuildID?

@@ -2,6 +2,10 @@ import FluxCore
 import NIOConcurrencyHelpers
 
 /// A node's lists of the mentions of roles and `@everyone`, which all members of a guild share.
+///
+/// The guild's owner raises its version after each commit that may change these mentions (`MentionChanges`). A snapshot
+/// names the current version, and the cache never answers with an older one. Postgres counts for archived threads, and
+/// beyond the first 20,000 mentions of a user or role (`ReadStateRequest`).
 package final class MentionCache: Sendable {
     /// A guild's owner raises it after each commit that may have changed the lists.
     package struct Version: Sendable, Hashable {

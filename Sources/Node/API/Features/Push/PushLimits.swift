@@ -1,6 +1,8 @@
 import FluxCore
 
 /// Counts the open requests, so that a slow push service or device cannot take the connections of the others.
+///
+/// Large audiences may use half of the limits in all and for a service. A push beyond a limit goes back to the queue.
 struct PushLimits {
     struct Request {
         /// The origin of the endpoint.

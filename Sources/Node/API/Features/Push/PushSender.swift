@@ -2,6 +2,12 @@ import FluxCore
 import FluxStore
 
 /// Leases pushes from the cluster's queue, starts their tries, and stores the results.
+///
+/// Asking a person's actor about their sessions loads it. In an audience of over 100 devices, it is therefore asked
+/// only if another of their logins was refreshed within the hour, or their settings mention "do not disturb".
+///
+/// Nodes change the queue in turns, under one advisory lock, and send in parallel. A lease lasts 10 s, and is renewed
+/// during a try. A row is deleted two days after its last try.
 actor PushSender {
     private static let batchSize = 250
     /// The most leases. It is above the limit on open requests, so slow services cannot use it up.

@@ -3,6 +3,8 @@ import FluxCore
 import FluxStore
 
 /// Finds what has expired and asks its owners to remove it. Each policy has passes of bounded steps, and any node may take the next step.
+///
+/// A channel checks the policy and the pins again as it deletes, so a step may run twice or late.
 struct ExpiryJob: Sendable {
     /// The most messages of a step and of a command, and the most threads of a step.
     private static let batch = (step: 500, command: 100, threads: 50)

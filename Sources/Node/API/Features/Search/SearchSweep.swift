@@ -4,6 +4,9 @@ import Metrics
 import NIOCore
 
 /// Indexes the channels that this node's lanes have written to. Whatever it misses is left to `SearchBacklog`.
+///
+/// Every search reads the GIN index's pending list, so a step merges it at 256 kB. A backlog is merged only after
+/// several steps, which writes far less WAL.
 actor SearchSweep {
     /// The pause between two rounds, in which messages gather. A step costs far less for each of many messages.
     static let interval = Duration.seconds(2)

@@ -6,6 +6,9 @@ import NIOCore
 
 /// One PATCH of an upload, which stores its body while that arrives. However it ends, it keeps what it has read, unless
 /// it was fenced off or the request is refused.
+///
+/// The upload's row names the one PATCH that may append, and a HEAD request stops that PATCH. A writer appends only
+/// where the last committed chunk ends, so no stored byte ever changes.
 struct UploadWriting: Sendable {
     typealias Upload = ResumableUploads.Upload
 

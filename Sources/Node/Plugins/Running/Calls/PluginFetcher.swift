@@ -4,6 +4,9 @@ import FluxOutgoing
 import NIOHTTP1
 
 /// Makes the fetches of all plugins on a node. It caches responses, joins equal requests, and keeps a pace for each host.
+///
+/// It makes 32 requests at once, and caches 32 MiB. Its cache and its pace for each host are in memory, so nodes do not
+/// share them.
 @PluginActor
 final class PluginFetcher {
     typealias Outcome = Result<FetchResponse, OutgoingError>
