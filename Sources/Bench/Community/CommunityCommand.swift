@@ -2,12 +2,11 @@ import ArgumentParser
 
 /// `flux-bench community`: one large guild in which a few people are looking.
 ///
-/// In `community`, the audit checks each opened channel for gaps and repeats, and that no client got an event that it
-/// neither watches nor is mentioned in. A completion must offer the member who was meant, unless it is full. The audit
-/// also compares each *badge*, a channel's unread mark and mention count, with the stored history. Badges have until
-/// `--drain` to become right. Under faults a fresh read mark may be lost, and a retracted message leaves its channel
-/// unread. The audit then accepts the count after either read mark, and does not report `false-unread` or
-/// `unwatched-event`.
+/// The audit checks each opened channel for gaps and repeats, and that no client got an event that it neither watches
+/// nor is mentioned in. A completion must offer the member who was meant, unless it is full. The audit also compares
+/// each *badge*, a channel's unread mark and mention count, with the stored history. Badges have until `--drain` to
+/// become right. Under faults a fresh read mark may be lost, and a retracted message leaves its channel unread. The
+/// audit then accepts the count after either read mark, and does not report `false-unread` or `unwatched-event`.
 struct CommunityCommand: LoadSubcommand {
     static let configuration = CommandConfiguration(
         commandName: "community",

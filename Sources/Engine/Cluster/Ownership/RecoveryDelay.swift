@@ -1,7 +1,5 @@
 /// How long a node that has failed must be healthy before it is ready again. The delay doubles with each relapse, so a flapping node
 /// stays out instead of stalling its guilds each time. It does no I/O.
-///
-/// The first delay is 8 s, and the longest five minutes. Five good minutes reset it.
 struct RecoveryDelay: Sendable {
     private let range: ClosedRange<Duration>
     /// Nil once the last failure is forgotten.

@@ -1,7 +1,7 @@
 /// One account's latest harmful actions in a guild, and what follows from them: a warning to the owner, and a hold (docs/api/holds.md).
 ///
-/// It is stored just before the action, so an action whose commit fails still counts. Commands and sends carry their
-/// login, because a confirmation frees only that login.
+/// The record is stored just before the action, so an action whose commit fails still counts. Commands and sends carry
+/// their login, because a confirmation frees only that login.
 package struct ModeratorRecord: Sendable, Equatable {
     /// How an account is stopped.
     package enum Hold: String, Sendable {

@@ -1,7 +1,8 @@
 /// What decided the permissions in a guild when an undo began. Between two of its items, nobody has more than these gave them.
 ///
-/// It is needed because one role, channel or member can both gain and lose. Member lists and previews ignore it.
-/// Retention pauses under it, because no order keeps a channel from following a shorter policy in between either.
+/// No order of the items is safe, because one role, channel or member can both gain and lose. Member lists and previews
+/// ignore the ceiling. Retention pauses under it, because no order keeps a channel from following a shorter policy in
+/// between either.
 package struct PermissionCeiling: Sendable, Equatable {
     package let undoID: Snowflake
     package let roles: [RoleID: Permissions]

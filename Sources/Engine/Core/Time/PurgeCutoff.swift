@@ -5,7 +5,7 @@
 ///
 /// `monotonic` is in microseconds, by a clock that nobody can set.
 ///
-/// It is saved every hour and at a stop, so a crash delays deletions by up to an hour more.
+/// The cutoff is saved every hour and at a stop, so a crash delays deletions by up to an hour more.
 package struct PurgeCutoff: Sendable, Equatable {
     /// A smaller jump is followed at once, so that a restart delays nothing. In microseconds.
     package static let tolerance: Int64 = 5 * 60 * 1_000_000

@@ -10,9 +10,6 @@ struct QualityMark: Equatable {
 }
 
 /// The state of the line between the server and one participant.
-///
-/// It turns poor at 3% loss, at a round trip of 350 ms, or when a video is paused, and bad at 12% or 700 ms. A browser
-/// counts as lost after 7 s without a packet.
 struct LineQuality {
     var connection = QualityMark.Connection.connecting
     /// Fractions of the packets, smoothed.

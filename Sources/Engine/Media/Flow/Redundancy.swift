@@ -1,7 +1,4 @@
 /// Decides how many extra copies of each frame of sound a receiver gets: none, unless it loses sound and its line has room.
-///
-/// Audio gets one extra copy from 1% loss and two from 10%, while the connection has bandwidth to spare. Chromium gets
-/// the copies as RED (redundant audio data). Firefox has no RED, so it gets each packet twice.
 struct Redundancy {
     private static let hold: Microseconds = 30_000_000
     /// Browsers report on sound about every five seconds, so a report may tell of losses this long ago.

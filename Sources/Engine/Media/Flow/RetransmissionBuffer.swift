@@ -1,6 +1,4 @@
 /// The last packets of a video that one receiver was sent.
-///
-/// A packet is repeated at most four times, and repeats use at most a quarter of the bandwidth.
 struct RetransmissionBuffer {
     struct Packet {
         var header: RTPHeader

@@ -1,9 +1,6 @@
 /// The microphones that a room hears. Their number is limited, so that the cost of a full room grows with its size, and not with the square.
 ///
 /// A microphone keeps its place until a louder one needs it. That is decided for the packet at hand, so no first syllable is lost.
-///
-/// A room hears twelve microphones. Another one replaces the quietest at once if it is over 3 dB louder than that one's
-/// peak of the last 120 ms. So a silent microphone keeps nobody out. A priority speaker counts as the loudest.
 struct Voices {
     /// The decibels by which a voice must be louder than another to replace it, so that equal ones do not take turns.
     private static let margin = 3

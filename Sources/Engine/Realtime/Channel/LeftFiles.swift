@@ -2,8 +2,6 @@ import FluxCore
 import FluxStore
 
 /// The files of a channel that have lost their message and may still be stored. Only a download of one of them needs a query.
-///
-/// It remembers up to 10,000. Beyond that, every download needs a query.
 struct LeftFiles {
     /// Nil if they are too many, so that any file may be one.
     private var ids: Set<AttachmentID>?

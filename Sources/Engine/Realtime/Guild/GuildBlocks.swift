@@ -6,9 +6,9 @@ import FluxStore
 ///
 /// It also has the blocks of people who are no members, because those may join.
 ///
-/// They are read again when a member's actor reports a change. A presence and a shared page of the member list name the
-/// blocked members, so only their sessions need extra work. A session gets no page that is older than its snapshot of
-/// the guild, because that page may not know the member yet.
+/// Blocks are read again when a member's actor reports a change. A presence and a shared page of the member list name
+/// the blocked members, so only their sessions need extra work. A session gets no page that is older than its snapshot
+/// of the guild, because that page may not know the member yet.
 struct GuildBlocks {
     /// Whom each member has blocked. No set is empty.
     private(set) var blocked: [UserID: Set<UserID>] = [:]

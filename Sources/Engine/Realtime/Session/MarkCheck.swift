@@ -5,9 +5,9 @@ import FluxStore
 ///
 /// Its own messages come in another stream than its acks, so Postgres may have stored the two in the opposite order.
 ///
-/// A session also reads the stored mark again after the person's own message is retracted, because the client has
-/// already counted it as read (`Recount.checksMark`). A watching session remembers up to 20,000 marks that it has sent,
-/// to know which channels its client shows as read.
+/// A session reads the stored mark again after the person's own message is retracted, because the client has already
+/// counted it as read (`Recount.checksMark`). A watching session remembers up to 20,000 marks that it has sent, to know
+/// which channels its client shows as read.
 struct MarkCheck {
     let channelID: ChannelID
     /// Nil if it is not known.

@@ -4,9 +4,9 @@ import FluxCore
 ///
 /// The budget counts entries. One that has all the words may still be no hit, because they do not adjoin or another is excluded.
 ///
-/// If the first weeks have few such entries, one round takes all the rest, and may read four times the budget. The
-/// budget does not count the work within the index, so common words that never occur together are still compared over
-/// the whole history.
+/// If the first weeks have few entries with all the words, one round takes all the rest, and may read four times the
+/// budget. The budget does not count the work within the index, so common words that never occur together are still
+/// compared over the whole history.
 struct SearchScan {
     struct Result {
         struct Hit {

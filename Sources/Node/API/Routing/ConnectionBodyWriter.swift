@@ -11,8 +11,6 @@ import NIOPosix
 ///
 /// `sendfile` runs on the thread pool, because it may wait for the disk. Whenever the socket is full, a small piece goes through the
 /// channel instead. The channel then waits for room, and keeps its deadline for a peer that reads nothing.
-///
-/// That applies to files of 256 KiB or more. With TLS, the file passes through memory.
 struct ConnectionBodyWriter: ResponseBodyWriter {
     /// A smaller body is as cheap through memory.
     static let smallestBody = 256 << 10

@@ -12,8 +12,8 @@ import NIOConcurrencyHelpers
 /// Looks for the server whose backup this one was restored from, and makes this one the real one if that is gone.
 ///
 /// It looks at the backup's `public_url` and `listen`, and removes `restored-copy.json` at once if `public_url` leads
-/// to this node. If it finds no server, it does so after a wait, which a loopback address does not need. A copy that
-/// has seen its original stays one until it is promoted or `public_url` leads to it.
+/// to this node. If it finds no server, it removes that file after a wait, which a loopback address does not need. A
+/// copy that has seen its original stays one until it is promoted or `public_url` leads to it.
 struct OriginalWatch: Sendable {
     /// For so long, an address that does not answer may be due to this machine's network.
     private static let patience = Duration.seconds(60)

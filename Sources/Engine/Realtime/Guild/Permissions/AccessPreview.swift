@@ -6,7 +6,7 @@ import FluxCore
 /// Nearly every member may have a set of roles of their own. So members are grouped by what roles and overwrites say about their
 /// view, which gives a few groups for each channel, and `PermissionComputation` is asked about one member of each.
 ///
-/// It counts the affected members on another thread. A guild counts one preview at a time.
+/// A guild counts one preview at a time.
 struct AccessPreview: Sendable, Equatable {
     struct Rules: Sendable, Equatable {
         var roles: [RoleID: Permissions]

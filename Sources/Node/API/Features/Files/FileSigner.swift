@@ -7,8 +7,8 @@ import NIOConcurrencyHelpers
 ///
 /// Every node gives every reader the same signature for half a day. So pages can be shared, and a file that is read again costs no HMAC.
 ///
-/// A file's signature is the same for all readers for half a day, so encoded pages stay shared. The files of scheduled
-/// messages and interactions have ids below 2^62, and cost a query if they come without a signature.
+/// The files of scheduled messages and interactions have ids below 2^62, and cost a query if they come without a
+/// signature.
 package final class FileSigner: FileSigning {
     private static let periodSeconds: Int64 = 43_200
 

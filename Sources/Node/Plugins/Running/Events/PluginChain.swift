@@ -2,10 +2,11 @@ import FluxCore
 
 /// Decides whether one plugin hears an event, and how deep in a chain of plugins its handlers are. A value without I/O.
 ///
-/// The cause never leaves its node, because a guild's plugins all run on its owner. So a restart or a hand-over begins
-/// a new chain. A plugin whose node has lost the guild takes only new messages and interactions, because it could not
-/// recognise its own changes. Link previews cannot take the cause along, so no plugin hears the previews of a plugin's
-/// message. The deletion of a post for a member continues its chain only if it is among the guild's latest 1,000.
+/// An event's cause never leaves its node, because a guild's plugins all run on its owner. So a restart or a hand-over
+/// begins a new chain. A plugin whose node has lost the guild takes only new messages and interactions, because it
+/// could not recognise its own changes. Link previews cannot take the cause along, so no plugin hears the previews of a
+/// plugin's message. The deletion of a post for a member continues its chain only if it is among the guild's latest
+/// 1,000.
 struct PluginChain {
     enum Verdict: Equatable {
         /// Its handler runs at this depth, which is 0 unless a plugin has caused the event.
