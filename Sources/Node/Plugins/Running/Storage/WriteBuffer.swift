@@ -2,9 +2,8 @@
 ///
 /// A handler's changes are accepted only together with the record that its work is done. So work that runs again has stored nothing.
 ///
-/// A hand-over cuts off a handler that has posted and needs more than two further seconds. After a rollback of Postgres
-/// the marks go back with the messages, so nothing more is missed, but a fetch may be repeated. In a pause, timers and
-/// accepted direct messages wait.
+/// After a rollback of Postgres the marks go back with the messages, so nothing more is missed, but a fetch may be
+/// repeated. In a pause, timers and accepted direct messages wait.
 struct WriteBuffer {
     /// Those of the running handler.
     var draft = PluginChanges()
