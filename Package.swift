@@ -64,8 +64,7 @@ let package = Package(
     ],
     targets: [
         // System libraries, each with one job: libpq speaks to Postgres, OpenSSL does TLS, signatures and digests,
-        // libargon2 hashes passwords, libnghttp2 speaks HTTP/2, zlib and libzstd compress gateway streams,
-        // libpng writes the demo's pictures.
+        // libargon2 hashes passwords, libnghttp2 speaks HTTP/2, zlib and libzstd compress gateway streams.
         .systemLibrary(
             name: "CPostgres", path: "Sources/C/CPostgres", pkgConfig: "libpq", providers: [.apt(["libpq-dev"])]),
         .systemLibrary(
@@ -78,7 +77,6 @@ let package = Package(
         .systemLibrary(
             name: "CZstd", path: "Sources/C/CZstd", pkgConfig: "libzstd", providers: [.apt(["libzstd-dev"])]),
         .systemLibrary(name: "CZlib", path: "Sources/C/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
-        .systemLibrary(name: "CPNG", path: "Sources/C/CPNG", pkgConfig: "libpng", providers: [.apt(["libpng-dev"])]),
 
         // Brotli unpacks the pages that sites send in it.
         .systemLibrary(
@@ -131,8 +129,8 @@ let package = Package(
         // Finds the user of a local connection to the admin port. It is C because Glibc lacks the kernel's headers.
         .target(name: "CSocketOwner", path: "Sources/C/CSocketOwner"),
 
-        // Three text files. SwiftPM's `.embedInCode` is slow to compile.
-        .target(name: "CEmbedded", path: "Sources/C/CEmbedded"),
+        // Three text files, the default avatars and the demo's pictures. SwiftPM's `.embedInCode` is slow to compile.
+        .target(name: "CEmbedded", path: "Sources/C/CEmbedded", exclude: ["pictures"]),
 
         .plugin(
             name: "EmbedMigrations", capability: .buildTool(), path: "Sources/Build",
@@ -236,7 +234,7 @@ let package = Package(
         .target(
             name: "FluxData",
             dependencies: [
-                "CArchive", "CEmbedded", "CPNG", "FluxCore", "FluxSecurity", "FluxStore", "FluxCommands", "FluxClient",
+                "CArchive", "CEmbedded", "FluxCore", "FluxSecurity", "FluxStore", "FluxCommands", "FluxClient",
                 "FluxOutgoing", "FluxFiles", "FluxAPI", "FluxConfiguration", nioCore, nioPosix, concurrencyHelpers,
                 logging,
             ],

@@ -1,4 +1,5 @@
 import CEmbedded
+import FluxAPI
 import Foundation
 import Testing
 
@@ -16,6 +17,14 @@ import Testing
         for (file, migration) in zip(files, Migration.all) {
             #expect(try bytes(folder + file) == migration.sql, "\(file)")
         }
+    }
+
+    @Test func eachPictureHasTheBytesOfItsFile() throws {
+        let folder = "C/CEmbedded/pictures/"
+        for file in try FileManager.default.contentsOfDirectory(atPath: sources.appending(path: folder).path) {
+            #expect(try bytes(folder + file) == EmbeddedPicture(String(file.dropLast(4))).bytes, "\(file)")
+        }
+        #expect(EmbeddedPicture("missing").bytes.isEmpty)
     }
 
     @Test func theOtherTextsHaveTheBytesOfTheirFiles() throws {

@@ -45,7 +45,7 @@ package struct PNGChunks: Sequence, IteratorProtocol {
         return big(content.count) + body + big(Int(checksum(body)))
     }
 
-    package static func big(_ number: Int) -> [UInt8] {
+    static func big(_ number: Int) -> [UInt8] {
         [24, 16, 8, 0].map { UInt8(truncatingIfNeeded: number >> $0) }
     }
 

@@ -1,3 +1,4 @@
+import FluxAPI
 import FluxCore
 
 /// Who and what the demo consists of.
@@ -10,7 +11,8 @@ package enum DemoCommunity {
         var bio = ""
         var accent: Int?
         var status: (emoji: String, text: String)?
-        var portrait: Portrait
+
+        var portrait: EmbeddedPicture { EmbeddedPicture(username) }
     }
 
     /// A role and who has it.
@@ -42,11 +44,11 @@ package enum DemoCommunity {
     struct Guild {
         var name: String
         var description: String
-        var badge: Scene?
+        var badge: EmbeddedPicture?
         var owner: String
         var members: [String]
         var roles: [Role] = []
-        var emojis: [Scene] = []
+        var emojis: [EmbeddedPicture] = []
         var invite: String
         var channels: [Channel]
     }
@@ -71,60 +73,39 @@ package enum DemoCommunity {
         Person(
             username: "nia", name: "Nia", pronouns: "she/her",
             bio: "Keeps the hut's calendar. Owns too many head torches.", accent: 0x24544F,
-            status: ("🎒", "packing for Saturday"),
-            portrait: Portrait(background: 0xE0A458, skin: 0x7A4B32, hair: 0x2B1D18, cut: .curls, clothes: 0x2F6F66)),
+            status: ("🎒", "packing for Saturday")),
         Person(
             username: "jonas", name: "Jonas", pronouns: "he/him",
-            bio: "Mountain guide. I answer after dark.", accent: 0x3C5A8C, status: ("⛰️", "on the ridge till 5"),
-            portrait: Portrait(
-                background: 0x6C93BF, skin: 0xE8B894, hair: 0x8A5A33, cut: .cap, clothes: 0x35506E, hasBeard: true)),
+            bio: "Mountain guide. I answer after dark.", accent: 0x3C5A8C, status: ("⛰️", "on the ridge till 5")),
         Person(
             username: "maren", name: "Maren", pronouns: "she/her",
-            bio: "Guide and map maker. Slow on purpose.", accent: 0xB4533C,
-            portrait: Portrait(background: 0xD9806B, skin: 0xF0C6A6, hair: 0xD9A860, cut: .long, clothes: 0x7B3B34)),
+            bio: "Guide and map maker. Slow on purpose.", accent: 0xB4533C),
         Person(
             username: "aylin", name: "Aylin", pronouns: "she/her", bio: "I photograph things that hold still.",
-            accent: 0x7A5AA6, status: ("📷", "sorting 900 pictures"),
-            portrait: Portrait(background: 0xA78BC9, skin: 0xDDA583, hair: 0x33231E, cut: .bun, clothes: 0x57407D)),
+            accent: 0x7A5AA6, status: ("📷", "sorting 900 pictures")),
         Person(
-            username: "tom", name: "Tom", pronouns: "he/him", bio: "If it rattles, I have a spanner for it.",
-            portrait: Portrait(
-                background: 0xE9B04A, skin: 0xEFBF9C, hair: 0xB9512B, cut: .short, clothes: 0x5B6B3A, hasBeard: true)),
+            username: "tom", name: "Tom", pronouns: "he/him", bio: "If it rattles, I have a spanner for it."),
         Person(
             username: "lin", name: "Lin", pronouns: "they/them",
-            bio: "Botanist. Will stop for every lichen, please walk around me.", status: ("🌿", "back after lunch"),
-            portrait: Portrait(
-                background: 0x9CC3A0, skin: 0xF1CDA8, hair: 0x1F1A1A, cut: .short, clothes: 0xE8E2D2, hasGlasses: true)),
+            bio: "Botanist. Will stop for every lichen, please walk around me.", status: ("🌿", "back after lunch")),
         Person(
             username: "sofia", name: "Sofia", pronouns: "she/her", bio: "Violin on weekdays, boots on weekends.",
-            status: ("🎻", "rehearsal, no calls"),
-            portrait: Portrait(background: 0x8FA9A3, skin: 0xE6B08B, hair: 0x4A2C1F, cut: .long, clothes: 0x23363A)),
+            status: ("🎻", "rehearsal, no calls")),
         Person(
-            username: "oskar", name: "Oskar", bio: "I carry the heavy things.",
-            portrait: Portrait(
-                background: 0x7FA3A8, skin: 0xF3CDB2, hair: 0xE5D3A1, cut: .bald, clothes: 0x8C3A2E, hasBeard: true)),
+            username: "oskar", name: "Oskar", bio: "I carry the heavy things."),
         Person(
-            username: "piotr", name: "Piotr", pronouns: "he/him", bio: "Trains, timetables, trail running.",
-            portrait: Portrait(
-                background: 0xB7BCA6, skin: 0xEBC09E, hair: 0x5A4634, cut: .short, clothes: 0x2E4E8C, hasGlasses: true)),
+            username: "piotr", name: "Piotr", pronouns: "he/him", bio: "Trains, timetables, trail running."),
         Person(
             username: "yusuf", name: "Yusuf", pronouns: "he/him", bio: "Bread at 1,900 metres. يوسف",
-            status: ("🍞", "the dough is rising"),
-            portrait: Portrait(
-                background: 0xD7B98E, skin: 0xC58C62, hair: 0x1E1613, cut: .short, clothes: 0x9A4A2F, hasBeard: true)),
+            status: ("🍞", "the dough is rising")),
         Person(
             username: "greta", name: "Greta Huber", pronouns: "sie/ihr",
-            bio: "Hüttenwartin seit 1994. Schuhe bitte draußen lassen.", accent: 0x8C6244,
-            portrait: Portrait(
-                background: 0xC9A7A0, skin: 0xF0C9AE, hair: 0xCFCBC5, cut: .bun, clothes: 0x5E2F3C, hasGlasses: true)),
+            bio: "Hüttenwartin seit 1994. Schuhe bitte draußen lassen.", accent: 0x8C6244),
         Person(
             username: "ravi", name: "Ravi", pronouns: "he/him", bio: "Sensors, solder and small Python scripts.",
-            status: ("🔧", "waiting for a parcel"),
-            portrait: Portrait(
-                background: 0x6FA8B8, skin: 0x9A6444, hair: 0x17120F, cut: .curls, clothes: 0xE0B04A, hasGlasses: true)),
+            status: ("🔧", "waiting for a parcel")),
         Person(
-            username: "bea", name: "Bea", pronouns: "she/her", bio: "New here, new boots, first blisters.",
-            portrait: Portrait(background: 0xE7A0A8, skin: 0xD9A07C, hair: 0x6B2F24, cut: .hood, clothes: 0x3F7F8C)),
+            username: "bea", name: "Bea", pronouns: "she/her", bio: "New here, new boots, first blisters."),
     ]
 
     static let guilds = [hutClub, press, choir]
@@ -132,7 +113,7 @@ package enum DemoCommunity {
     private static let everybody = people.map(\.username)
 
     private static let hutClub = Guild(
-        name: "Larch Hut Club", description: "Thirteen people, one hut, one stove.", badge: .hutBadge, owner: "nia",
+        name: "Larch Hut Club", description: "Thirteen people, one hut, one stove.", badge: "hut_badge", owner: "nia",
         members: everybody,
         roles: [
             Role(
@@ -145,7 +126,7 @@ package enum DemoCommunity {
             Role(name: "Early risers", color: 0, members: ["piotr", "yusuf"]),
             Role(name: "Work party", color: 0, members: ["oskar", "ravi"]),
         ],
-        emojis: [.hut, .marmot, .kettle], invite: "larchhut",
+        emojis: ["hut", "marmot", "kettle"], invite: "larchhut",
         channels: [
             Channel(name: "welcome", topic: "Who we are, and how the hut works", talk: welcome),
             Channel(
@@ -173,7 +154,8 @@ package enum DemoCommunity {
         ])
 
     private static let press = Guild(
-        name: "Paper & Press", description: "A shared letterpress in a back yard.", badge: .pressBadge, owner: "aylin",
+        name: "Paper & Press", description: "A shared letterpress in a back yard.", badge: "press_badge",
+        owner: "aylin",
         members: ["aylin", "nia", "sofia", "piotr", "lin"], invite: "paperpress",
         channels: [
             Channel(name: "press-days", topic: "Who has the key, who has the ink", unread: 1, talk: pressDays),

@@ -8,7 +8,7 @@ struct DemoEvent {
         DemoEvent(
             guild: "Larch Hut Club", name: "Sunrise walk to the lake", by: "greta",
             text: "Two easy hours up, breakfast at the water. Bring a head torch and a mug.",
-            location: "The hut's front door", inDays: 5, hour: 5, hours: 4, cover: .lake,
+            location: "The hut's front door", inDays: 5, hour: 5, hours: 4, cover: "lake",
             interested: ["greta", "jonas", "maren", "ravi", "tom"]),
         DemoEvent(
             guild: "Larch Hut Club", name: "Stove talk", by: "nia", text: "Who goes up next, and what the hut needs.",
@@ -29,7 +29,7 @@ struct DemoEvent {
     let hour: Int64
     let hours: Int64
     var isWeekly = false
-    var cover: Scene?
+    var cover: EmbeddedPicture?
     let interested: [String]
 
     /// The event goes through the checks of a request.
@@ -48,7 +48,7 @@ struct DemoEvent {
         ])
         var event = ScheduledEvent(id: id, guildID: guildID, creatorID: names.people[by])
         try event.edit(&reader, at: now)
-        if let cover { event.image = try await images.keep(cover.png(), field: "image") }
+        if let cover { event.image = try await images.keep(cover.bytes, field: "image") }
         return [.putEvent(event)]
             + interested.compactMap { names.people[$0] }.map { .setInterest(true, of: $0, in: id, guildID: guildID) }
     }

@@ -1,3 +1,4 @@
+import FluxAPI
 import FluxCore
 import FluxStore
 
@@ -85,10 +86,9 @@ struct DemoHistoryWriter {
     /// The bytes of a file that somebody sends.
     static func content(of name: String) throws -> [UInt8] {
         if name.hasSuffix(".gpx") { return track() }
-        guard name.hasSuffix(".png"), let scene = Scene(rawValue: String(name.dropLast(4))) else {
-            throw Talk.Mistake(description: "there is no file \(name)")
-        }
-        return scene.png()
+        let picture = name.hasSuffix(".png") ? EmbeddedPicture(String(name.dropLast(4))).bytes : []
+        guard !picture.isEmpty else { throw Talk.Mistake(description: "there is no file \(name)") }
+        return picture
     }
 
     /// A track for watches: up a ridge and down again, a point every few minutes.

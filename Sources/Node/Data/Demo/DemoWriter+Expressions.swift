@@ -1,13 +1,14 @@
+import FluxAPI
 import FluxCore
 import FluxStore
 import Foundation
 
 extension DemoWriter {
     /// Makes an emoji and a sticker of each picture. Returns the emoji by name.
-    mutating func writeExpressions(_ scenes: [Scene], in guild: Guild) async throws -> [String: EmojiID] {
+    mutating func writeExpressions(_ pictures: [EmbeddedPicture], in guild: Guild) async throws -> [String: EmojiID] {
         var emojis: [String: EmojiID] = [:]
-        for scene in scenes {
-            let (name, picture) = (scene.rawValue, scene.png())
+        for file in pictures {
+            let (name, picture) = (file.name, file.bytes)
             let emoji = GuildEmoji(
                 id: identifiers.next(at: guild.createdAt), guildID: guild.id, name: name, creatorID: guild.ownerID)
             _ = try await images.keepEmoji(

@@ -56,7 +56,7 @@ struct DemoWriter {
             .approveAccounts, .insertUser(user), .insertPassword(hash: passwordHash, of: user.id, at: moment),
         ]
         // An account has no picture at first: its change to one is what takes the file up.
-        user.avatar = try await images.keep(person.portrait.png(), field: "avatar")
+        user.avatar = try await images.keep(person.portrait.bytes, field: "avatar")
         statements.append(.updateUser(user))
         if let status = person.status {
             let settings: JSON = ["custom_status": ["text": .string(status.text), "emoji_name": .string(status.emoji)]]
@@ -100,7 +100,7 @@ struct DemoWriter {
 
         var row = Guild(id: guildID, name: guild.name, ownerID: try id(of: guild.owner), description: guild.description)
         row.systemChannelID = guild.channels.first.flatMap { scribe.channels[$0.name] }
-        if let badge = guild.badge { row.icon = try await images.keep(badge.png(), field: "icon") }
+        if let badge = guild.badge { row.icon = try await images.keep(badge.bytes, field: "icon") }
         statements += [
             .insertGuild(row),
             .insertRole(Role(id: guildID, guildID: guildID, name: "@everyone", permissions: .everyoneDefault)),

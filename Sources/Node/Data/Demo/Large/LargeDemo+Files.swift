@@ -12,8 +12,7 @@ extension LargeDemo {
             }
             return ("notes-\(number).txt", Array(lines.joined(separator: "\n").utf8))
         }
-        let (top, bottom) = (Color(Int(random.next() >> 40)), Color(Int(random.next() >> 40)))
-        return ("swatch-\(number).png", Canvas(width: 48, height: 32, rows: { top.mixed(with: bottom, by: $0) }).png())
+        return ("portrait-\(number).png", DemoCommunity.people.favorite(using: &random).portrait.bytes)
     }
 
     /// Stores the files of the main guild's gallery, and adds a message for each.
