@@ -119,6 +119,7 @@ struct ConfigurationValueTests {
         #expect(EditDistance.nearest(to: "lisen", among: ["listen", "limits"]) == "listen")
         #expect(EditDistance.nearest(to: "quite other", among: ["listen", "limits"]) == nil)
         #expect(EditDistance.between(Array("kitten"), Array("sitting")) == 3)
+        #expect(EditDistance.between(Array("shwo"), Array("show")) == 1)
         #expect(EditDistance.between([], Array("abc")) == 3)
     }
 }

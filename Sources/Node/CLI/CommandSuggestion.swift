@@ -1,4 +1,5 @@
 import ArgumentParser
+import FluxConfiguration
 
 /// Finds the command that was probably meant. The argument parser does that only for options.
 enum CommandSuggestion {
@@ -12,7 +13,8 @@ enum CommandSuggestion {
             guard !word.hasPrefix("-"), word != "help", word.utf8.count <= wordLimit else { return nil }
             let choices = command.configuration.subcommands
             guard let next = choices.first(where: { names(of: $0).contains(word) }) else {
-                guard let meant = nearest(to: word, among: choices.flatMap { names(of: $0) }) else { return nil }
+                let known = choices.flatMap { names(of: $0) }
+                guard let meant = EditDistance.nearest(to: word.lowercased(), among: known) else { return nil }
                 return "unknown command \(word); did you mean `\((path + [meant]).joined(separator: " "))`?"
             }
             command = next
@@ -23,12 +25,5 @@ enum CommandSuggestion {
 
     private static func names(of command: any ParsableCommand.Type) -> [String] {
         [command._commandName] + command.configuration.aliases
-    }
-
-    /// At most a third of the letters of both words may be missing from the other one.
-    private static func nearest(to word: String, among names: [String]) -> String? {
-        names.map { (name: $0, distance: $0.difference(from: word.lowercased()).count) }
-            .filter { $0.distance * 3 <= word.count + $0.name.count }
-            .min { $0.distance < $1.distance }?.name
     }
 }
