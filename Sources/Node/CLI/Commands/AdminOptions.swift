@@ -6,15 +6,25 @@ import Foundation
 /// Which node a command asks, and how it prints.
 struct AdminOptions: ParsableArguments {
     /// A client of the admin port that an option or `FLUX_ADMIN` names, or else of this machine's node.
-    static func client(of option: String?) throws(CommandFailure) -> AdminClient {
-        let installation = try? Installation(configuration: ConfigurationOptions.parse([]).load().configuration)
-        let installed = installation.flatMap { installation in
-            let address = installation.configuration.adminListen
-            return address.port == 0 ? installation.card?.admin : address.description
+    static func client(of option: String?) throws -> AdminClient {
+        let (options, environment) = (try ConfigurationOptions.parse([]), ProcessInfo.processInfo.environment)
+        let variable = environment["FLUX_ADMIN"]?.normalized ?? ""
+        if let named = option ?? (variable.isEmpty ? nil : variable) {
+            return try AdminClient(named, near: try? Installation(configuration: options.load().configuration))
         }
-        let variable = ProcessInfo.processInfo.environment["FLUX_ADMIN"]?.normalized ?? ""
-        let usual = variable.isEmpty ? installed ?? "http://127.0.0.1:9400" : variable
-        return try AdminClient(option ?? usual, near: installation)
+        // The machine's other users have a token, and may not read the node's file.
+        if let file = options.foundFile(), !FileManager.default.isReadableFile(atPath: file) {
+            guard environment[AdminToken.variable]?.isEmpty == false else {
+                throw CommandFailure(.configuration, "\(file) cannot be read; use sudo, or set \(AdminToken.variable)")
+            }
+            return try AdminClient(NodeConfiguration().adminListen.description)
+        }
+        let installation = Installation(configuration: try options.load().configuration)
+        let address = installation.configuration.adminListen
+        guard let own = address.port == 0 ? installation.card?.admin : address.description else {
+            throw CommandFailure(.noNode, "no node runs in \(installation.dataDirectory)")
+        }
+        return try AdminClient(own, near: installation)
     }
 
     static let adminHelp = ArgumentHelp(
@@ -28,7 +38,7 @@ struct AdminOptions: ParsableArguments {
     @Flag(help: "Print one JSON object.")
     var json = false
 
-    func client() throws(CommandFailure) -> AdminClient { try Self.client(of: admin) }
+    func client() throws -> AdminClient { try Self.client(of: admin) }
 
     /// Prints the answer: as it came, or as the lines that are made of it.
     func show(_ answer: JSON, _ lines: (JSON) -> [String]) {

@@ -31,7 +31,7 @@ def installed(tmp_path):
 
 
 def test_every_command_finds_the_installed_file(installed):
-    for words in "config check", "config print", "node run", "node init", "postgres upgrade", "postgres restored", "doctor", "backup":
+    for words in "config check", "config print", "node run", "node init", "postgres upgrade", "postgres restored", "doctor", "backup", "admin stats", "node ls":
         assert "/etc/flux/node.yaml:1: unknown key mial" in installed(MISSPELT, *words.split(), status=78).stderr, words
     assert installed("name: ada\n", "config", "check").stdout == "/etc/flux/node.yaml is valid\n"
     assert installed("name: ada\n", "config", "print").stderr.startswith("Using /etc/flux/node.yaml.\n")
