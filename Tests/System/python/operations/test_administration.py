@@ -133,7 +133,11 @@ def test_many_files_are_removed_in_steps(node, club):
     first = ada.delete(path)
     second = ada.delete(f"{path}&cursor={first['cursor']}")
     assert (first["removed"], first["remaining"], second["removed"], second["remaining"]) == (100, 116, 100, None)
-    assert ada.delete(f"{path}&cursor={second['cursor']}") == {"removed": 16, "remaining": 0, "cursor": None}
+    assert ada.refusal("GET", f"{path}&cursor={second['cursor']}") == (400, 50035)
+    assert ada.refusal("GET", "/admin/messages?older_than_seconds=1&cursor=1-2") == (400, 50035)
+    third = ada.delete(f"{path}&limit=6&cursor={second['cursor']}")
+    assert third["removed"] == 6
+    assert ada.delete(f"{path}&cursor={third['cursor']}") == {"removed": 10, "remaining": 0, "cursor": None}
 
 
 def test_announcement_reaches_every_node(node, person):

@@ -2,7 +2,9 @@ import FluxCore
 
 extension APIRequest {
     /// The query of a removal. A mistyped, empty or repeated condition is refused, because it could widen the removal.
-    func conditions(_ known: String...) throws(APIError) -> QueryParameters {
+    /// A removal in steps also takes a `cursor`, which its preview does not.
+    func conditions(_ names: String..., isStepwise: Bool = false) throws(APIError) -> QueryParameters {
+        let known = isStepwise && http.method == .delete ? names + ["cursor"] : names
         if let wrong = query.pairs.first(where: { !known.contains($0.name) || $0.value.isEmpty }) {
             throw .form([wrong.name], code: "BASE_TYPE_INVALID", message: "This condition is unknown or empty.")
         }

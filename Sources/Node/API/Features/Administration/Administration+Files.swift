@@ -26,7 +26,7 @@ extension Administration {
             return ["count": JSON(total.count), "bytes": JSON(total.bytes), "files": .array(files)]
         }
         admin(
-            .delete, "/admin/files", "Delete files", query: .fileFilter,
+            .delete, "/admin/files", "Delete files", query: .fileFilter.adding(.cursor),
             response: ["removed": .integer, "remaining": .nullable(.integer), "cursor": .nullable(.text)],
             notes: """
                 It needs at least one condition, and removes up to 100 files. Repeat it with the response's `cursor`
@@ -36,9 +36,10 @@ extension Administration {
             let filter = try await filter(request)
             guard filter != Uploads.Filter() else { throw APIError.notAdministrable("Give at least one condition.") }
             let start = try request.query.cursor(of: 3).map { ids -> Uploads.Place in (ids[0], ids[1], ids[2]) }
-            let page = try await uploads.page(filter, after: start, limit: Self.removalLimit)
+            let limit = min(try request.query.integer("limit", in: 1...200) ?? .max, Self.removalLimit)
+            let page = try await uploads.page(filter, after: start, limit: limit)
             let removed = try await remove(page)
-            let last = page.count == Self.removalLimit ? page.last?.place : nil
+            let last = page.count == limit ? page.last?.place : nil
             // Counting in every step would make a walk quadratic.
             let remaining = start == nil || last == nil ? try await uploads.total(filter).count : nil
             return [
@@ -121,7 +122,7 @@ extension Administration {
 
     private func filter(_ request: APIRequest) async throws -> Uploads.Filter {
         let query = try request.conditions(
-            "file_id", "user", "guild_id", "older_than_seconds", "larger_than_bytes", "limit", "cursor")
+            "file_id", "user", "guild_id", "older_than_seconds", "larger_than_bytes", "limit", isStepwise: true)
         var filter = Uploads.Filter()
         filter.file = try query.snowflake("file_id")
         filter.guild = try query.snowflake("guild_id")

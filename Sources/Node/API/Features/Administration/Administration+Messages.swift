@@ -20,7 +20,7 @@ extension Administration {
             ]
         }
         admin(
-            .delete, "/admin/messages", "Delete old messages", query: .oldMessages,
+            .delete, "/admin/messages", "Delete old messages", query: .oldMessages.adding(.cursor),
             response: ["deleted": .integer, "cursor": .nullable(.text)],
             notes: """
                 It takes the count's conditions and its `before`. Repeat it with the response's `cursor` until that is
@@ -44,7 +44,7 @@ extension Administration {
 
     private func oldMessages(_ request: APIRequest) async throws -> OldMessages {
         let query = try request.conditions(
-            "older_than_seconds", "before", "guild_id", "channel_id", "user", "include_pinned", "cursor")
+            "older_than_seconds", "before", "guild_id", "channel_id", "user", "include_pinned", isStepwise: true)
         guard let before = try [query.snowflake("before"), ageLimit(in: query)].compactMap(\.self).min() else {
             throw APIError.notAdministrable("Give older_than_seconds or before.")
         }

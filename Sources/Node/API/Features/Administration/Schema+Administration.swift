@@ -44,10 +44,11 @@ extension Schema {
     static let serverNotice = named("ServerNotice", ["id": .id, "text": .text, "created_at": .time])
     static let oldMessages: Schema = [
         "older_than_seconds?": .seconds, "before?": .id, "guild_id?": .id, "channel_id?": .id, "user?": .text,
-        "include_pinned?": .bool, "cursor?": .text,
+        "include_pinned?": .bool,
     ]
     static let fileFilter: Schema = [
         "file_id?": .id, "user?": .text, "guild_id?": .id, "older_than_seconds?": .seconds,
-        "larger_than_bytes?": .byteCount, "limit?": .range(1, 200), "cursor?": .text,
+        "larger_than_bytes?": .byteCount, "limit?": .range(1, 200),
     ]
+    static let cursor: Schema = ["cursor?": .text]
 }

@@ -39,7 +39,7 @@ extension Schema {
     static let indexNotReady = named("IndexNotReady", ["message": .text, "code": .integer, "retry_after": .number])
 
     /// An object with more optional keys. A query cannot be described with `all`, because each key becomes a parameter.
-    private func adding(_ optional: Schema) -> Schema {
+    func adding(_ optional: Schema) -> Schema {
         let properties = (json["properties"] ?? .null).overlaid(with: optional.json["properties"] ?? .null)
         return Schema(json: json.overlaid(with: ["properties": properties]), using: [self, optional])
     }
