@@ -164,7 +164,7 @@ struct WebSocketFrameParser {
     private func message(_ payload: ByteBuffer, isText: Bool) throws(Failure) -> Event {
         var payload = payload
         if isCompressed, let deflate { payload = try deflate.decompress(payload, limit: messageLimit) }
-        if isText, !payload.withUnsafeReadableBytes({ UTF8Validation.isValid($0) }) { throw .invalidText }
+        if isText, !Self.isUTF8(payload) { throw .invalidText }
         return .message(payload)
     }
 
@@ -173,10 +173,15 @@ struct WebSocketFrameParser {
         var payload = payload
         guard let number = payload.readInteger(as: UInt16.self) else { throw .malformedClose }
         let code = WebSocketCloseCode(rawValue: number)
-        guard code.isAllowedOnWire, payload.withUnsafeReadableBytes({ UTF8Validation.isValid($0) }) else {
-            throw .malformedClose
-        }
+        guard code.isAllowedOnWire, Self.isUTF8(payload) else { throw .malformedClose }
         return code
+    }
+
+    private static func isUTF8(_ payload: ByteBuffer) -> Bool {
+        // Safe: the bytes are read only during the call.
+        payload.withUnsafeReadableBytes { bytes in
+            bytes.withMemoryRebound(to: UInt8.self) { (try? UTF8Span(validating: $0.span)) != nil }
+        }
     }
 
     /// Undoes the masking of 5.3 for the first `count` readable bytes, eight at a time, in place.
