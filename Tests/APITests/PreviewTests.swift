@@ -34,15 +34,23 @@ import Testing
 
     @Test(
         arguments: [
-            ("", nil, [0x47, 0x72, 0xFC, 0xDF, 0x65, 0x80], "Grüße€"), ("", nil, Array("Grüße".utf8), "Grüße"),
+            ("", nil, [0x47, 0x72, 0xFC, 0xDF, 0x65, 0x80], "Gr\u{FFFD}\u{FFFD}e\u{FFFD}"),
+            ("", "latin1", [0x47, 0x72, 0xFC, 0xDF, 0x65, 0x80], "Grüße€"), ("", nil, Array("Grüße".utf8), "Grüße"),
             ("<meta charset=Shift_JIS>", nil, [0x93, 0xFA, 0x96, 0x7B], "日本"),
             ("<meta http-equiv=Content-Type content='text/html; charset=koi8-r'>", nil, [0xE4, 0xC1], "Да"),
             ("<meta charset=utf-8>", "windows-1251", [0xC4, 0x98, 0xE0], "Да"), ("", "nonsense", [0x61], "a"),
             ("<meta charset=cp1251>", nil, [0xC4, 0xE0], "Да"), ("", "ISO_8859-2", [0xB1], "ą"),
-            ("\u{FEFF}", "latin1", Array("é".utf8), "é"), ("", "utf-8", [0x61, 0xFF], "a\u{FFFD}"),
+            ("\u{FEFF}", "latin1", Array("é".utf8), "Ã©"), ("\u{FEFF}", nil, Array("é".utf8), "é"),
+            ("<meta charset=utf-16>", nil, Array("é".utf8), "é"), ("", "utf-8", [0x61, 0xFF], "a\u{FFFD}"),
         ] as [(String, String?, [UInt8], String)])
     func charsetsAreDecoded(head: String, charset: String?, bytes: [UInt8], title: String) {
         #expect(HTMLPage(Array("\(head)<title>".utf8) + bytes + "</title>".utf8, charset: charset).title == title)
+    }
+
+    @Test func aHeaderMayDeclareUTF16() {
+        let units = "\u{FEFF}<title>é</title>".utf16
+        #expect(HTMLPage(units.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] }, charset: "UTF-16").title == "é")
+        #expect(HTMLPage(units.flatMap { [UInt8($0 >> 8), UInt8($0 & 0xFF)] }, charset: "UTF-16").title == "é")
     }
 
     @Test func entitiesOfHTML5AreDecodedOnce() {

@@ -68,6 +68,22 @@ import Testing
         #expect(throws: JSONError.self) { try JSON.parse(bytes) }
     }
 
+    @Test func repairingChangesOnlyWhatIsRefusedOrHoldsNUL() throws {
+        let pieces = #"a é \n \\ \u0041 \u0000 \ud83d \ude00 \u12 \ ""#.split(separator: " ").map { Array($0.utf8) }
+        let all = pieces + [[0], [1], [0xFF], [0xE2, 0x82], []]
+        for first in all {
+            for second in all {
+                let text = [0x22] + first + second + [0x22]
+                let strict = (try? JSON.parse(text))?.stringValue
+                let found = try? JSON.parse(repairing: [0xEF, 0xBB, 0xBF] + text)
+                let isSound = strict?.utf8.contains(0) == false
+                #expect((found?.isRepaired == false) == isSound, "\(text)")
+                if let strict { #expect(found?.json.stringValue == strict.filter { $0 != "\0" }, "\(text)") }
+            }
+        }
+        #expect(try JSON.parse(repairing: Array(#""\ud83d\ud83d\ude00""#.utf8)).json == "\u{FFFD}😀")
+    }
+
     @Test func nestingIsBounded() throws {
         let deepest = String(repeating: "[", count: 64) + String(repeating: "]", count: 64)
         #expect(throws: Never.self) { try parse(deepest) }

@@ -39,7 +39,7 @@ struct ExportScannerTests {
 
     @Test func repairChangesOnlyThatWhichCannotBeStored() throws {
         let text = Array(#""a\u0000\ud83d\ude00\ud83d \ude00\\u0000"#.utf8) + [0, 0xFF, 0x22]
-        let repaired = try JSON.parse(JSONRepair.repair(text)).stringValue
+        let repaired = JSONRepair.parse(text)?.stringValue
         #expect(repaired == "a😀\u{FFFD} \u{FFFD}\\u0000\u{FFFD}")
     }
 

@@ -106,19 +106,21 @@ struct TypedSettingsTests {
             .joined(separator: lineEnd)
         let little = text.utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] }
         let big = text.utf16.flatMap { [UInt8($0 >> 8), UInt8($0 & 0xFF)] }
+        let file = try ConfigurationLoaderTests.TemporaryFile("")
         for bytes in [
-            Array(text.utf8), [0xEF, 0xBB, 0xBF] + Array(text.utf8), little, [0xFF, 0xFE] + little, big,
-            [0xFE, 0xFF] + big,
+            Array(text.utf8), [0xEF, 0xBB, 0xBF] + Array(text.utf8), [0xFF, 0xFE] + little, [0xFE, 0xFF] + big,
         ] {
-            let file = try ConfigurationLoaderTests.TemporaryFile("")
             try Data(bytes).write(to: URL(fileURLWithPath: file.path))
             let read = try ConfigurationLoader(file: file.path, environment: [:]).load().configuration
             #expect(read.listen.port == 1)
             #expect(read.limits.messageLength == 100)
         }
         let latin = Array("name: a\n# f\u{FC}r\n".unicodeScalars.map { UInt8($0.value) })
-        #expect(throws: TextFile.Failure(reason: "line 2 is not UTF-8 text; save the file as UTF-8")) {
-            try TextFile.decode(latin)
+        for (bytes, line) in [(latin, 2), (little, 1), (big, 1), ([0x61, 0], 1)] {
+            try Data(bytes).write(to: URL(fileURLWithPath: file.path))
+            #expect(throws: TextFile.Failure(reason: "line \(line) is not UTF-8 text; save the file as UTF-8")) {
+                try TextFile.read(file.path)
+            }
         }
     }
 

@@ -6,7 +6,6 @@ package struct Charset: Equatable {
     private let name: String
 
     private static let utf8 = Charset(name: "UTF-8")
-    private static let western = Charset(name: "CP1252")
 
     /// Browsers read several labels as a larger encoding (WHATWG Encoding, 4.2). No other label reaches iconv, whose rare converters
     /// have had overflows. Labels are compared without their punctuation.
@@ -41,21 +40,21 @@ package struct Charset: Equatable {
         self.name = name
     }
 
-    /// A page as valid UTF-8. A byte order mark counts before the declaration. Without either, a page is UTF-8 if it can be, else Windows-1252.
-    package static func utf8(of bytes: [UInt8], declared: Charset?) -> [UInt8] {
-        let marks: [([UInt8], Charset)] = [
-            ([0xEF, 0xBB, 0xBF], .utf8), ([0xFF, 0xFE], Charset(name: "UTF-16LE")),
-            ([0xFE, 0xFF], Charset(name: "UTF-16BE")),
-        ]
-        for (mark, charset) in marks where bytes.starts(with: mark) {
-            return charset.convert(Array(bytes.dropFirst(mark.count)))
+    /// The charset of a `Content-Type`. Only there can it be UTF-16: a page's own declaration is read as ASCII.
+    package init?(header label: String) {
+        switch label.lowercased() {
+        case "utf-16", "utf-16le": self.init(name: "UTF-16")
+        case "utf-16be": self.init(name: "UTF-16BE")
+        default: self.init(label)
         }
-        // The page may have been cut within a character.
-        let whole = bytes.prefix(bytes.lastIndex { $0 < 0x80 } ?? 0)
-        return (declared ?? (String(validating: whole, as: UTF8.self) == nil ? .western : .utf8)).convert(bytes)
     }
 
-    /// Leaves out the bytes that the encoding does not have.
+    /// A page in the declared encoding, or else in UTF-8.
+    package static func text(of bytes: [UInt8], declared: Charset?) -> String {
+        String(bytes: (declared ?? .utf8).convert(bytes), encoding: .utf8) ?? ""
+    }
+
+    /// Always valid UTF-8, because a page may be cut within a character. Leaves out the bytes that another encoding does not have.
     private func convert(_ bytes: [UInt8]) -> [UInt8] {
         guard self != .utf8, let converter = iconv_open("UTF-8", name), Int(bitPattern: converter) != -1 else {
             return Array(String(decoding: bytes, as: UTF8.self).utf8)

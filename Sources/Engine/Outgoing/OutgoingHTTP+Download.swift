@@ -83,11 +83,10 @@ extension OutgoingResponse {
         guard !body.isEmpty else { return ("", false) }
         let (bytes, isCut) = try unpacked(within: limit)
         let start = String(decoding: bytes.prefix(100), as: UTF8.self)
-        let label =
-            contentType["charset"] ?? start.prefixMatch(of: /<\?xml[^>]*encoding=["']([\w-]+)/).map { String($0.1) }
-        return (
-            String(decoding: Charset.utf8(of: bytes, declared: label.flatMap { Charset($0) }), as: UTF8.self), isCut
-        )
+        let declared =
+            contentType["charset"].flatMap(Charset.init(header:))
+            ?? start.prefixMatch(of: /<\?xml[^>]*encoding=["']([\w-]+)/).flatMap { Charset(String($0.1)) }
+        return (Charset.text(of: bytes, declared: declared), isCut)
     }
 
     fileprivate var contentType: HeaderParameters {

@@ -53,7 +53,7 @@ import Testing
                 "Content-Disposition: form-data; name=\"a\"; filename*=UTF-8''%41; filename=\"b\\\"c\"\r\nContent-Type: a/b"
                     .utf8)
             header.mutate(alphabet: alphabet, using: &generator)
-            guard let part = MultipartPart(headerBlock: header) else { continue }
+            guard let part = MultipartPart(headerBlock: String(decoding: header, as: UTF8.self)) else { continue }
             let name = FileName.clean(part.filename ?? part.name)
             #expect(!name.isEmpty && name.unicodeScalars.count <= FileName.limit)
             #expect(!name.contains("/") && !name.contains("\\") && name != "." && name != "..")

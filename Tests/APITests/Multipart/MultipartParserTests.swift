@@ -117,7 +117,7 @@ struct ParsedForm: Equatable {
     }
 
     @Test func headersAreReadAsLibrariesWriteThem() throws {
-        func part(_ header: String) -> MultipartPart? { MultipartPart(headerBlock: Array(header.utf8)) }
+        func part(_ header: String) -> MultipartPart? { MultipartPart(headerBlock: header) }
         // discord.py: raw UTF-8. hikari: percent-encoded, and a file name on the JSON as well. Browsers: `%22`.
         #expect(
             part("\r\nContent-Disposition: form-data; name=\"files[0]\"; filename=\"grün 👍.png\"")?.filename
@@ -140,11 +140,8 @@ struct ParsedForm: Equatable {
         #expect(part("Content-Disposition: attachment; name=a") == nil)
         #expect(part("Content-Disposition: form-data") == nil)
         #expect(part("no colon\r\nContent-Disposition: form-data; name=a") == nil)
-        // Bytes that are no UTF-8 are Latin-1.
-        #expect(
-            MultipartPart(
-                headerBlock: Array("Content-Disposition: form-data; name=\"".utf8) + [0xE4] + Array("\"".utf8))?.name
-                == "ä")
+        let latin = Array("--B\r\nContent-Disposition: form-data; name=\"".utf8) + [0xE4] + Array("\"\r\n\r\n".utf8)
+        #expect(ParsedForm(latin).error == .notUTF8)
     }
 
     @Test func filesAreKnownByTheirNames() {

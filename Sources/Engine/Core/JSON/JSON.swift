@@ -7,7 +7,7 @@ public enum JSON: Sendable, Equatable {
     case array([JSON])
     case object(JSONObject)
 
-    /// Reads one document: UTF-8, no byte order mark, nothing but white space around it.
+    /// Reads one document: UTF-8, with nothing but white space around it.
     ///
     /// Total: every input gives a value or a `JSONError`, in time linear in its size and in stack bounded by
     /// `limits.depth`. Of members with the same key the last one wins.
@@ -15,6 +15,17 @@ public enum JSON: Sendable, Equatable {
         _ bytes: some Collection<UInt8>, limits: JSONLimits = .default
     ) throws(JSONError) -> JSON {
         try JSONParser.parse(bytes, limits: limits).mapError(\.error).get()
+    }
+
+    /// Reads a document of another program, and mends the strings that Postgres could not store: NUL is removed, and lone
+    /// surrogates and invalid UTF-8 become U+FFFD. It begins at `start(of:)`.
+    public static func parse(repairing bytes: [UInt8]) throws(JSONError) -> (json: JSON, isRepaired: Bool) {
+        try JSONParser.parse(repairing: bytes[start(of: bytes)...])
+    }
+
+    /// The offset at which a file's document begins. RFC 8259 8.1 lets a reader pass what some editors write before it.
+    public static func start(of file: [UInt8]) -> Int {
+        file.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0
     }
 
     /// The compact UTF-8 form.

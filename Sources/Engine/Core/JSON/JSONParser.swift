@@ -24,10 +24,21 @@ struct JSONParser {
     /// Filled while an error unwinds, so the innermost key comes first.
     private var failedPath: [String] = []
     private var exceeded: Limit?
+    private var repairsStrings = false
+    private var isRepaired = false
 
     static func parse(_ bytes: some Collection<UInt8>, limits: JSONLimits) -> Result<JSON, Failure> {
         bytes.withContiguousStorageIfAvailable { parse(buffer: $0, limits: limits) }
             ?? Array(bytes).withUnsafeBufferPointer { parse(buffer: $0, limits: limits) }
+    }
+
+    static func parse(repairing bytes: ArraySlice<UInt8>) throws(JSONError) -> (json: JSON, isRepaired: Bool) {
+        try bytes.withUnsafeBufferPointer { buffer throws(JSONError) in
+            var parser = JSONParser(bytes: buffer, limits: .default)
+            parser.repairsStrings = true
+            let json = try parser.document()
+            return (json, parser.isRepaired)
+        }
     }
 
     private static func parse(buffer: UnsafeBufferPointer<UInt8>, limits: JSONLimits) -> Result<JSON, Failure> {
@@ -206,23 +217,26 @@ extension JSONParser {
         while position < end {
             let byte = bytes[position]
             if byte == UInt8(ascii: "\"") {
-                let text = try text(from: start, to: position)
+                let text = try text(of: UnsafeBufferPointer(rebasing: bytes[start..<position]), from: start)
                 position += 1
                 return text
             }
-            if byte == UInt8(ascii: "\\") { return try escapedString(from: start) }
-            guard byte >= 0x20 else { throw error(.controlCharacter) }
+            if byte == UInt8(ascii: "\\") || byte < 0x20 { return try escapedString(from: start) }
             position += 1
         }
         throw error(.endOfInput)
     }
 
-    private func text(from start: Int, to stop: Int) throws(JSONError) -> String {
-        let slice = UnsafeBufferPointer(rebasing: bytes[start..<stop])
-        guard let text = String(checkingUTF8: slice) else {
-            throw JSONError(reason: .invalidUTF8, offset: start)
-        }
-        return text
+    private mutating func text(of bytes: some Collection<UInt8>, from start: Int) throws(JSONError) -> String {
+        if let text = String(checkingUTF8: bytes) { return text }
+        try repair(or: JSONError(reason: .invalidUTF8, offset: start))
+        return String(decoding: bytes, as: UTF8.self)
+    }
+
+    /// Notes that the caller mends a string, or throws if this parser refuses such strings.
+    private mutating func repair(or error: JSONError) throws(JSONError) {
+        guard repairsStrings else { throw error }
+        isRepaired = true
     }
 
     private mutating func escapedString(from start: Int) throws(JSONError) -> String {
@@ -230,20 +244,15 @@ extension JSONParser {
         while position < end {
             let byte = bytes[position]
             position += 1
-            if byte == UInt8(ascii: "\"") {
-                guard let text = String(checkingUTF8: buffer) else {
-                    throw JSONError(reason: .invalidUTF8, offset: start)
-                }
-                return text
-            }
+            if byte == UInt8(ascii: "\"") { return try text(of: buffer, from: start) }
             if byte == UInt8(ascii: "\\") {
                 try escape(into: &buffer)
-            } else {
-                guard byte >= 0x20 else {
-                    position -= 1
-                    throw error(.controlCharacter)
-                }
+            } else if byte >= 0x20 {
                 buffer.append(byte)
+            } else {
+                let refusal = JSONError(reason: .controlCharacter, offset: position - 1)
+                guard byte == 0 else { throw refusal }
+                try repair(or: refusal)
             }
         }
         throw error(.endOfInput)
@@ -260,28 +269,34 @@ extension JSONParser {
         case UInt8(ascii: "n"): buffer.append(0x0A)
         case UInt8(ascii: "r"): buffer.append(0x0D)
         case UInt8(ascii: "t"): buffer.append(0x09)
-        case UInt8(ascii: "u"): buffer.append(contentsOf: try unicodeEscape().utf8)
+        case UInt8(ascii: "u"):
+            let scalar = try unicodeEscape()
+            if scalar == "\0", repairsStrings { isRepaired = true } else { buffer.append(contentsOf: scalar.utf8) }
         default:
             position -= 1
             throw error(.invalidEscape)
         }
     }
 
-    /// Reads the digits of `\uXXXX`, and of the second half where the first is a high surrogate. A lone half is refused.
+    /// Reads the digits of `\uXXXX`, and of the second half where the first is a high surrogate.
     private mutating func unicodeEscape() throws(JSONError) -> Unicode.Scalar {
         let first = try hexadecimalUnit()
         if let scalar = Unicode.Scalar(first) { return scalar }
-        guard first < 0xDC00 else { throw error(.invalidEscape) }
-        guard end - position >= 2 else { throw error(.endOfInput) }
-        guard bytes[position] == UInt8(ascii: "\\"), bytes[position + 1] == UInt8(ascii: "u") else {
-            throw error(.invalidEscape)
+        let next = position
+        if first < 0xDC00, end - position >= 2, bytes[position] == UInt8(ascii: "\\"),
+            bytes[position + 1] == UInt8(ascii: "u")
+        {
+            position += 2
+            let second = try hexadecimalUnit()
+            if (0xDC00...0xDFFF).contains(second),
+                let scalar = Unicode.Scalar(0x10000 + ((first - 0xD800) << 10 | (second - 0xDC00)))
+            {
+                return scalar
+            }
         }
-        position += 2
-        let second = try hexadecimalUnit()
-        guard (0xDC00...0xDFFF).contains(second),
-            let scalar = Unicode.Scalar(0x10000 + ((first - 0xD800) << 10 | (second - 0xDC00)))
-        else { throw error(.invalidEscape) }
-        return scalar
+        try repair(or: error(first < 0xDC00 && end - next < 2 ? .endOfInput : .invalidEscape))
+        position = next
+        return "\u{FFFD}"
     }
 
     private mutating func hexadecimalUnit() throws(JSONError) -> UInt32 {

@@ -1,14 +1,15 @@
 import func Glibc.memchr
 
 extension String {
-    /// Nil unless the bytes are UTF-8. The standard library's validation is generic and slow to enter, and ASCII needs none.
+    /// Nil unless the bytes are UTF-8. `init(validating:as:)` does the same, but is generic and slow to enter.
     @inlinable
     public init?(checkingUTF8 bytes: some Collection<UInt8>) {
-        if bytes.reduce(0, |) < 0x80 {
-            self.init(decoding: bytes, as: UTF8.self)
-        } else {
-            self.init(validating: bytes, as: UTF8.self)
-        }
+        // Safe: the buffer is read only during the call.
+        let text =
+            bytes.withContiguousStorageIfAvailable { try? String(copying: UTF8Span(validating: $0.span)) }
+            ?? String(validating: bytes, as: UTF8.self)
+        guard let text else { return nil }
+        self = text
     }
 
     /// Whether both have the same UTF-8. Unlike `==` it never normalises, so it takes linear time for any text.
@@ -26,4 +27,12 @@ extension String {
 
     /// Takes constant time. True for all ASCII that was decoded from bytes.
     var isKnownASCII: Bool { utf8Span.isKnownASCII }
+}
+
+extension [UInt8] {
+    /// The first line, counted from 1, that is not UTF-8 or holds a NUL, as most lines of UTF-16 do.
+    public var firstNonTextLine: Int? {
+        split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+            .firstIndex { $0.contains(0) || String(checkingUTF8: $0) == nil }.map { $0 + 1 }
+    }
 }

@@ -5,7 +5,7 @@ enum SubRipMetadata {
 
     /// The first line is the number of a subtitle, and the second has its times.
     static func recognises(_ start: [UInt8]) -> Bool {
-        let head = lines(of: start.dropFirst(start.has("\u{FEFF}", at: 0) ? 3 : 0).prefix(64))
+        let head = lines(of: start.prefix(67).drop { $0 >= 0x80 })
         guard head.count >= 2, head[0].allSatisfy({ (0x30...0x39).contains($0) }) else { return false }
         return Array(head[1]).has(" --> ", at: 12)
     }

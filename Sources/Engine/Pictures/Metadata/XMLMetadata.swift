@@ -9,7 +9,7 @@ enum XMLMetadata {
 
     /// Whether it is a sidecar, by its first element. Other RDF is somebody's data.
     static func recognises(_ start: [UInt8]) -> Bool {
-        // Only white space and a byte order mark may come before it, so most files are done with at their first byte.
+        // Nothing visible may come before it, so most files are done with at their first byte.
         guard start.first(where: { $0 > 0x20 && $0 < 0xBB }) == 0x3C else { return false }
         let parts = start.split(separator: 0x3C, omittingEmptySubsequences: false)
         guard let root = parts.dropFirst().first(where: { $0.first != 0x3F && $0.first != 0x21 }) else { return false }

@@ -55,6 +55,10 @@ public struct MultipartForm: Sendable {
             case .tooLarge: throw limits.refusal
             case .tooManyMarks(let complaint):
                 throw APIError.form(["Content-Disposition"], code: "MAX_COMBINING_MARKS_EXCEEDED", message: complaint)
+            case .notUTF8:
+                throw APIError.form(
+                    ["Content-Disposition"], code: "BASE_TYPE_INVALID",
+                    message: "Send the names of fields and files in UTF-8.")
             case .tooManyParts:
                 throw APIError.form(
                     ["attachments"], code: "BASE_TYPE_MAX_LENGTH",

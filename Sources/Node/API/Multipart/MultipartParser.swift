@@ -161,11 +161,10 @@ public struct MultipartParser: Sendable {
             {
                 let length = carriage - view.startIndex
                 guard length <= limits.headerBytes else { throw fail(.tooLarge) }
+                guard let header = String(checkingUTF8: view[..<carriage]) else { throw fail(.notUTF8) }
                 var characters = CharacterLimits()
-                if let complaint = characters.complaint(about: String(decoding: view[..<carriage], as: UTF8.self)) {
-                    throw fail(.tooManyMarks(complaint))
-                }
-                guard let part = MultipartPart(headerBlock: view[..<carriage]) else { throw fail(.malformed) }
+                if let complaint = characters.complaint(about: header) { throw fail(.tooManyMarks(complaint)) }
+                guard let part = MultipartPart(headerBlock: header) else { throw fail(.malformed) }
                 if part.isFile { files += 1 }
                 if files > limits.files { throw fail(.tooManyParts) }
                 buffer.moveReaderIndex(forwardBy: length + 4)

@@ -40,8 +40,7 @@ public struct MultipartPart: Sendable, Equatable {
     }
 
     /// Reads a header block without its final empty line; nil if it is none or names no field.
-    init?(headerBlock: some Sequence<UInt8>) {
-        let text = Self.text(of: Array(headerBlock))
+    init?(headerBlock text: String) {
         var name: String?
         var filename: String?
         var type: String?
@@ -65,11 +64,5 @@ public struct MultipartPart: Sendable, Equatable {
         }
         guard let name else { return nil }
         self.init(name: name, filename: filename, contentType: type)
-    }
-
-    /// Names come as UTF-8; bytes that are none are read as Latin-1, which never fails.
-    private static func text(of bytes: [UInt8]) -> String {
-        String(validating: bytes, as: UTF8.self)
-            ?? String(String.UnicodeScalarView(bytes.map { Unicode.Scalar($0) }))
     }
 }

@@ -1,7 +1,7 @@
-import Glibc
+import FluxCore
+import Foundation
 
-/// Reads small text files as people and their programs save them: UTF-8 with a byte order mark or without, and UTF-16, which
-/// Windows calls Unicode.
+/// Reads small text files as people and their programs save them: in UTF-8, or in the UTF-16 that Windows calls Unicode.
 package enum TextFile {
     /// The most that is read. A configuration has a few KiB, a secret less.
     package static let byteLimit = 1 << 20
@@ -13,7 +13,16 @@ package enum TextFile {
 
     /// The text of a file, which may be a pipe.
     package static func read(_ path: String) throws(Failure) -> String {
-        try decode(try content(of: path))
+        let bytes = try content(of: path)
+        var (status, encoding) = (stat(), String.Encoding.utf8)
+        // The call that knows UTF-16 takes a path, and cannot read what has no size: a pipe, or a file in /proc.
+        let text =
+            stat(path, &status) == 0 && status.st_size > 0
+            ? try? String(contentsOfFile: path, usedEncoding: &encoding) : String(bytes: bytes, encoding: .utf8)
+        guard let text, !text.utf8.contains(0) else {
+            throw Failure(reason: "line \(bytes.firstNonTextLine ?? 1) is not UTF-8 text; save the file as UTF-8")
+        }
+        return text
     }
 
     /// The text of the file that a command's option names. A failure is a usage error that names the option.
@@ -50,31 +59,5 @@ package enum TextFile {
             default: "not readable: " + String(cString: strerror(errno))
             }
         return Failure(reason: reason)
-    }
-
-    /// The encoding follows from the first bytes, as YAML has it: a mark, or the zeros beside the first ASCII character.
-    static func decode(_ bytes: [UInt8]) throws(Failure) -> String {
-        let start = (bytes.first, bytes.dropFirst().first)
-        switch start {
-        case (0xFE, 0xFF), (0, .some): return try utf16(bytes, high: 0)
-        case (0xFF, 0xFE), (.some, 0): return try utf16(bytes, high: 1)
-        default: break
-        }
-        let content = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? bytes.dropFirst(3) : bytes[...]
-        if let text = String(validating: content, as: UTF8.self) { return text }
-        let lines = content.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-        let wrong = lines.firstIndex { String(validating: $0, as: UTF8.self) == nil } ?? 0
-        throw Failure(reason: "line \(wrong + 1) is not UTF-8 text; save the file as UTF-8")
-    }
-
-    /// - Parameter high: which byte of a pair is the high one.
-    private static func utf16(_ bytes: [UInt8], high: Int) throws(Failure) -> String {
-        let units = stride(from: 0, to: bytes.count - 1, by: 2).map { index in
-            UInt16(bytes[index + high]) << 8 | UInt16(bytes[index + 1 - high])
-        }
-        guard bytes.count.isMultiple(of: 2),
-            let text = String(validating: units.first == 0xFEFF ? units.dropFirst() : units[...], as: UTF16.self)
-        else { throw Failure(reason: "neither UTF-8 nor valid UTF-16 text; save the file as UTF-8") }
-        return text
     }
 }

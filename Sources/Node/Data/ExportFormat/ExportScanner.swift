@@ -45,7 +45,7 @@ struct ExportScanner {
     /// Reads the members beside `messages` and stops before the first message. Nil if the file has no such list.
     mutating func readHead() throws -> JSON? {
         _ = try peek()
-        if window.starts(with: [0xEF, 0xBB, 0xBF]) { place.offset = 3 }
+        place.offset += JSON.start(of: window)
         guard try take("{") else { return .none }
         var head = JSONObject()
         var list: Place?
@@ -114,41 +114,34 @@ struct ExportScanner {
     /// Reads one value, or stays where it is.
     private mutating func value() throws -> (json: JSON, isRepaired: Bool)? {
         guard try peek() != nil, let extent = measure(from: place.offset - windowStart) else { return nil }
-        let bytes = Array(window[extent.range])
-        let plain = extent.mayHoldNull ? .none : try? JSON.parse(bytes)
-        let repaired = plain == .none ? JSONRepair.repair(bytes) : bytes
-        guard let json = plain ?? (try? JSON.parse(repaired)) else { return nil }
-        place = Place(offset: place.offset + bytes.count, line: place.line + extent.lines)
-        guard bytes.count > JSONRepair.characterLimit, let cut = JSONRepair.cuttingCharacters(of: json) else {
-            return (json, repaired != bytes)
-        }
-        return (cut, true)
+        guard let found = JSONRepair.read(Array(window[extent.range])) else { return nil }
+        place = Place(offset: place.offset + extent.range.count, line: place.line + extent.lines)
+        return found
     }
 
     /// Finds the end of a value by its quotes and brackets.
-    private func measure(from start: Int) -> (range: Range<Int>, lines: Int, mayHoldNull: Bool)? {
+    private func measure(from start: Int) -> (range: Range<Int>, lines: Int)? {
         let stop = min(window.count, start + valueLimit)
-        var (index, depth, lines, isInString, mayHoldNull) = (start, 0, 0, false, false)
+        var (index, depth, lines, isInString) = (start, 0, 0, false)
         while index < stop {
             let byte = window[index]
             index += 1
             if byte == 0x5C {
                 guard isInString else { return nil }
-                if window[index...].starts(with: "u0000".utf8) { mayHoldNull = true }
                 index += 1
             } else if byte == 0x22 {
                 isInString.toggle()
-                if !isInString, depth == 0 { return (start..<index, lines, mayHoldNull) }
+                if !isInString, depth == 0 { return (start..<index, lines) }
             } else if byte == 0x0A {
                 guard !isInString else { return nil }
                 lines += 1
             } else if !isInString {
                 // Square and curly brackets differ in one bit.
                 let (opens, closes) = (byte | 0x20 == 0x7B, byte | 0x20 == 0x7D)
-                if depth == 0, closes || byte == 0x2C { return (start..<index - 1, lines, mayHoldNull) }
+                if depth == 0, closes || byte == 0x2C { return (start..<index - 1, lines) }
                 depth += opens ? 1 : closes ? -1 : 0
                 guard depth <= Self.depthLimit else { return nil }
-                if closes, depth == 0 { return (start..<index, lines, mayHoldNull) }
+                if closes, depth == 0 { return (start..<index, lines) }
             }
         }
         return nil

@@ -6,16 +6,17 @@ enum JSONRepair {
     static let characterLimit = ExportedMessage.contentLimit
 
     /// Parses a whole document, mended where it needs that.
-    @Sendable static func parse(_ text: [UInt8]) -> JSON? {
-        let holdsNull = text.indices.contains { text[$0] == UInt8(ascii: "\\") && escapedUnit(text[$0...]) == 0 }
-        guard let json = (holdsNull ? .none : try? JSON.parse(text)) ?? (try? JSON.parse(repair(text))) else {
-            return .none
-        }
-        return text.count > characterLimit ? cuttingCharacters(of: json) ?? json : json
+    @Sendable static func parse(_ text: [UInt8]) -> JSON? { read(text)?.json }
+
+    /// The same, and whether anything was mended.
+    static func read(_ text: [UInt8]) -> (json: JSON, isRepaired: Bool)? {
+        guard let parsed = try? JSON.parse(repairing: text) else { return nil }
+        guard text.count > characterLimit, let cut = cuttingCharacters(of: parsed.json) else { return parsed }
+        return (cut, true)
     }
 
     /// The value with the characters of its strings cut to `characterLimit`; nil if none is longer.
-    static func cuttingCharacters(of json: JSON) -> JSON? {
+    private static func cuttingCharacters(of json: JSON) -> JSON? {
         var isCut = false
         func cut(_ json: JSON) -> JSON {
             switch json {
@@ -31,30 +32,5 @@ enum JSONRepair {
         }
         let result = cut(json)
         return isCut ? result : JSON?.none
-    }
-
-    /// Removes NUL. Replaces lone surrogates and invalid UTF-8 by U+FFFD.
-    static func repair(_ text: [UInt8]) -> [UInt8] {
-        var rest = Array(String(decoding: text, as: UTF8.self).utf8)[...]
-        var mended: [UInt8] = []
-        while let byte = rest.first {
-            var length = byte == UInt8(ascii: "\\") ? 2 : 1
-            var replacement = byte == 0 ? "" : nil
-            if let unit = escapedUnit(rest) {
-                let isPair =
-                    UTF16.isLeadSurrogate(unit) && escapedUnit(rest.dropFirst(6)).map(UTF16.isTrailSurrogate) == true
-                length = isPair ? 12 : 6
-                if unit == 0 { replacement = "" }
-                if UTF16.isSurrogate(unit), !isPair { replacement = "\u{FFFD}" }
-            }
-            if let replacement { mended += replacement.utf8 } else { mended += rest.prefix(length) }
-            rest = rest.dropFirst(length)
-        }
-        return mended
-    }
-
-    private static func escapedUnit(_ text: ArraySlice<UInt8>) -> UInt16? {
-        guard text.starts(with: "\\u".utf8) else { return nil }
-        return UInt16(String(decoding: text.dropFirst(2).prefix(4), as: UTF8.self), radix: 16)
     }
 }

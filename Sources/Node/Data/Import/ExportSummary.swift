@@ -93,10 +93,7 @@ struct ExportSummary {
     /// A broken layout stops the import: without it, every channel would be private and no role would have rights.
     private func readLayout(_ file: String) throws(CommandFailure) {
         let bytes = try? folder.media(ExportFormat.layoutFile, from: file)
-        guard
-            let json = bytes.flatMap({
-                try? JSON.parse(JSONRepair.repair(Array($0.trimmingPrefix([0xEF, 0xBB, 0xBF]))))
-            }),
+        guard let json = bytes.flatMap(JSONRepair.parse),
             let survey = json["id"]?.snowflakeValue.flatMap({ guilds[$0] })
         else { throw CommandFailure(.failure, "\(file): not JSON, or not from the guild in this folder; export again") }
         do { try survey.layout.apply(json) } catch {

@@ -35,13 +35,13 @@ struct PluginImport {
 
     /// Takes one record a line, and reports each line that it skips.
     mutating func read(_ file: [UInt8], problem: (_ line: Int, _ reason: String) -> Void) {
-        var (rest, number) = (file.trimmingPrefix([0xEF, 0xBB, 0xBF]), 0)
+        var (rest, number) = (file[JSON.start(of: file)...], 0)
         while !rest.isEmpty {
             let line = rest.prefix { $0 != UInt8(ascii: "\n") }
             (rest, number) = (rest.dropFirst(line.count + 1), number + 1)
             guard line.contains(where: { $0 > 0x20 }) else { continue }
             guard line.count <= Self.recordLimit, let record = try? JSON.parse(line, limits: PluginExport.limits) else {
-                problem(number, "not JSON, or larger than \(Self.recordLimit >> 20) MiB")
+                problem(number, "not JSON in UTF-8, or larger than \(Self.recordLimit >> 20) MiB")
                 continue
             }
             do { try add(record) } catch { problem(number, error.fieldsAndReasons) }

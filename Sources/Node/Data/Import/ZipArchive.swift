@@ -69,7 +69,7 @@ enum ZipArchive {
             guard count <= entryLimit else {
                 throw CommandFailure(.failure, "\(path): over \(entryLimit) files; unpack it yourself")
             }
-            let name = archive_entry_pathname(entry).map(decode) ?? ""
+            let name = archive_entry_pathname(entry).map { String(cString: $0) } ?? ""
             guard archive_entry_filetype(entry) != S_IFDIR, !name.hasSuffix("\\"), !name.hasPrefix("__MACOSX/") else {
                 continue
             }
@@ -81,6 +81,9 @@ enum ZipArchive {
             else {
                 report.problem(name, "file skipped: a link, or a name that cannot be used")
                 continue
+            }
+            if name.unicodeScalars.contains("\u{FFFD}") {
+                report.problem(name, "name not in UTF-8, so the file may be missed; unpack the archive yourself")
             }
             // Empty files in deep folders would fill the disk too. Only the folders of the entry before count as known.
             let folders: [[UInt8]] = safe.utf8.split(separator: UInt8(ascii: "/")).dropLast().map { Array($0) }
@@ -98,19 +101,5 @@ enum ZipArchive {
                 try file.write(contentsOf: buffer[..<read])
             }
         }
-    }
-
-    /// Windows writes names in code page 437, or in 850, whose first letters are the same.
-    private static func decode(_ name: UnsafePointer<CChar>) -> String {
-        // Safe: the name is terminated.
-        if let text = String(validatingCString: name) { return text }
-        let letters = Array("ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑ")
-        let bytes = UnsafeBufferPointer(start: name, count: strlen(name)).map { UInt8(truncatingIfNeeded: $0) }
-        return String(
-            bytes.map { byte -> Character in
-                byte < 0x80
-                    ? Character(Unicode.Scalar(byte))
-                    : byte == 0xE1 ? "ß" : letters.dropFirst(Int(byte) - 0x80).first ?? "_"
-            })
     }
 }

@@ -81,7 +81,7 @@ final class SlackExport {
 
     private func read(_ file: String) -> [JSON]? {
         guard let bytes = try? folder.source(of: file)(0..<Self.fileLimit) else { return nil }
-        return JSONRepair.parse(Array(bytes.trimmingPrefix([0xEF, 0xBB, 0xBF])))?.arrayValue
+        return JSONRepair.parse(bytes)?.arrayValue
     }
 
     private func describe(_ json: JSON, isPrivate: Bool, position: Int, _ format: inout SlackFormat) {

@@ -1,4 +1,6 @@
+import FluxCore
 import FluxSecurity
+import Foundation
 
 /// A plugin's files, with a valid manifest. `PluginWorker.check` checks their Lua.
 package struct PluginCode: Sendable, Equatable {
@@ -48,21 +50,17 @@ package struct PluginCode: Sendable, Equatable {
             file: file, message: "a plugin may have at most \(fileLimit) files, with \(byteLimit / 1000) kB in all")
     }
 
-    /// A file's text without a byte order mark and with line feeds, so that it does not matter which editor saved it.
+    /// A file's text with line feeds, so that it does not matter which editor saved it.
     package static func text(of bytes: some Collection<UInt8>, file: String) throws(PluginProblem) -> String {
-        var rest = bytes[...]
-        while rest.starts(with: "\u{FEFF}".utf8) { rest = rest.dropFirst(3) }
-        var lines: [String] = []
-        while true {
-            let line = rest.prefix { $0 != UInt8(ascii: "\n") && $0 != UInt8(ascii: "\r") }
-            guard !line.contains(0), let text = String(validating: line, as: UTF8.self) else {
-                throw PluginProblem(file: file, line: lines.count + 1, message: "save the file as UTF-8 text")
-            }
-            lines.append(text)
-            rest = rest[line.endIndex...]
-            if rest.isEmpty { return lines.joined(separator: "\n") }
-            rest = rest.dropFirst(rest.starts(with: "\r\n".utf8) ? 2 : 1)
+        let (carriage, feed) = (UInt8(ascii: "\r"), UInt8(ascii: "\n"))
+        let lines: [UInt8] = zip([0] + bytes, bytes).compactMap { previous, byte in
+            byte == carriage ? feed : previous == carriage && byte == feed ? nil : byte
         }
+        guard !lines.contains(0), let text = String(bytes: lines, encoding: .utf8) else {
+            throw PluginProblem(file: file, line: lines.firstNonTextLine ?? 1, message: "save the file as UTF-8 text")
+        }
+        // Nothing invisible stays in front, so that stored code reads the same again and keeps its digest.
+        return String(text.unicodeScalars.drop(while: \.properties.isDefaultIgnorableCodePoint))
     }
 
     private static func isFileName(_ name: String) -> Bool {

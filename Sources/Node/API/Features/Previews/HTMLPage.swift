@@ -70,9 +70,10 @@ struct HTMLPage: Sendable, Equatable {
     /// - Parameter charset: that of `Content-Type`, which counts before the page's own declaration.
     init(_ bytes: [UInt8], charset: String?) {
         let declared =
-            charset.flatMap(Charset.init)
-            ?? HTMLPage(utf8: bytes.prefix(Self.declarationLimit).filter { $0 < 0x80 }).charset.flatMap(Charset.init)
-        self.init(utf8: HTMLEntities.numbered(in: Charset.utf8(of: bytes, declared: declared)))
+            charset.flatMap(Charset.init(header:))
+            ?? HTMLPage(utf8: bytes.prefix(Self.declarationLimit).filter { $0 < 0x80 }).charset.flatMap(
+                Charset.init(_:))
+        self.init(utf8: HTMLEntities.numbered(in: Array(Charset.text(of: bytes, declared: declared).utf8)))
     }
 
     private init(utf8: [UInt8]) {

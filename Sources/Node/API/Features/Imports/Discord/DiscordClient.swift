@@ -40,7 +40,7 @@ package final class DiscordClient: Sendable {
 
     /// A token as people paste it, without the space and the word around it. Nil if it cannot be one.
     package static func token(_ pasted: String) -> String? {
-        let words = pasted.split { $0.isWhitespace || "\"'\u{FEFF}".contains($0) }
+        let words = pasted.split { $0.isWhitespace || !$0.isASCII || "\"'".contains($0) }
         guard let token = words.last, words.count == 1 || words.count == 2 && words[0] == "Bot",
             token.utf8.count <= 256, token.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F })
         else { return nil }
