@@ -78,6 +78,10 @@ let package = Package(
             name: "CZstd", path: "Sources/C/CZstd", pkgConfig: "libzstd", providers: [.apt(["libzstd-dev"])]),
         .systemLibrary(name: "CZlib", path: "Sources/C/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
 
+        // libcurl makes the outgoing requests and sends the mail. It must be the build that uses OpenSSL.
+        .systemLibrary(
+            name: "CCurl", path: "Sources/C/CCurl", pkgConfig: "libcurl", providers: [.apt(["libcurl4-openssl-dev"])]),
+
         // Brotli unpacks the pages that sites send in it.
         .systemLibrary(
             name: "CBrotli", path: "Sources/C/CBrotli", pkgConfig: "libbrotlidec", providers: [.apt(["libbrotli-dev"])]),
@@ -169,7 +173,7 @@ let package = Package(
         .target(
             name: "FluxOutgoing",
             dependencies: [
-                "FluxCore", "FluxSecurity", "CBrotli", "CZlib", "CZstd", nioCore, nioPosix, nioHTTP1,
+                "FluxCore", "FluxSecurity", "CBrotli", "CCurl", "CZlib", "CZstd", nioCore, nioPosix, nioHTTP1,
                 concurrencyHelpers, logging,
             ],
             path: "Sources/Engine/Outgoing", swiftSettings: strict),

@@ -8,7 +8,7 @@ say() { printf '%s\n' "$*" >&2; }
 die() { say "$*"; exit 1; }
 
 # The Debian packages that each step needs.
-build_packages=(libpq-dev libssl-dev libargon2-dev libzxcvbn-dev libnghttp2-dev libsrtp2-dev liblua5.4-dev libjemalloc-dev zlib1g-dev libzstd-dev libbrotli-dev libxml2-dev libarchive-dev pkg-config git ca-certificates)
+build_packages=(libpq-dev libssl-dev libcurl4-openssl-dev libargon2-dev libzxcvbn-dev libnghttp2-dev libsrtp2-dev liblua5.4-dev libjemalloc-dev zlib1g-dev libzstd-dev libbrotli-dev libxml2-dev libarchive-dev pkg-config git ca-certificates)
 # No build needs these. libvips is loaded at run time.
 run_packages=(postgresql libvips42)
 test_packages=(python3 python3-venv iproute2 libnss-wrapper curl libopus0 pgbackrest)
@@ -65,8 +65,8 @@ prepare_apt() {
 can_install() {
     local missing
     if ! command -v apt-get >/dev/null 2>&1; then
-        { has_postgres && pkg-config --exists libpq 'openssl >= 3' libargon2 libnghttp2 libsrtp2 lua5.4 jemalloc libzstd libbrotlidec zlib libxml-2.0 libarchive; } 2>/dev/null ||
-            die "Install by hand, this is no Debian or Ubuntu: PostgreSQL, pkg-config, and the headers of libpq, OpenSSL 3, libargon2, zxcvbn-c, libnghttp2, libsrtp2, Lua 5.4, jemalloc, libzstd, Brotli, zlib, libxml2 and libarchive. Resizing pictures needs libvips, without headers."
+        { has_postgres && pkg-config --exists libpq 'openssl >= 3' 'libcurl >= 7.87' libargon2 libnghttp2 libsrtp2 lua5.4 jemalloc libzstd libbrotlidec zlib libxml-2.0 libarchive; } 2>/dev/null ||
+            die "Install by hand, this is no Debian or Ubuntu: PostgreSQL, pkg-config, and the headers of libpq, OpenSSL 3, libcurl 7.87 or later with OpenSSL, libargon2, zxcvbn-c, libnghttp2, libsrtp2, Lua 5.4, jemalloc, libzstd, Brotli, zlib, libxml2 and libarchive. Resizing pictures needs libvips, without headers."
         return 0
     fi
     mapfile -t missing < <(missing_packages "$@")

@@ -2,7 +2,7 @@ import FluxSecurity
 import NIOCore
 import NIOPosix
 
-/// A connection before it is relayed or speaks HTTP: it is read piece by piece. A step that takes too long or reads too much closes it.
+/// A connection before it is relayed or speaks another protocol: it is read piece by piece. A step that takes too long or reads too much closes it.
 package struct Handshake: Sendable {
     package static let timeout = TimeAmount.seconds(30)
 

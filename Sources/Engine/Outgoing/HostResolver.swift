@@ -62,15 +62,23 @@ package final class HostResolver: Resolver, Sendable {
         hints.ai_socktype = Int32(SOCK_STREAM.rawValue)
         var list: UnsafeMutablePointer<addrinfo>?
         guard getaddrinfo(host, String(port), &hints, &list) == 0, let list else { return [] }
-        // Safe: the entries are copied before the list is freed, and each address is read as the type that its family names.
+        // Safe: the entries are copied before the list is freed.
         defer { freeaddrinfo(list) }
         return sequence(first: list, next: \.pointee.ai_next).compactMap { entry in
-            guard let address = UnsafeRawPointer(entry.pointee.ai_addr) else { return nil }
-            switch entry.pointee.ai_family {
-            case AF_INET: return SocketAddress(address.load(as: sockaddr_in.self), host: host)
-            case AF_INET6: return SocketAddress(address.load(as: sockaddr_in6.self), host: host)
-            default: return nil
-            }
+            entry.pointee.ai_addr.flatMap { SocketAddress(copying: $0, host: host) }
+        }
+    }
+}
+
+extension SocketAddress {
+    /// Nil for another family than IPv4 and IPv6.
+    init?(copying address: UnsafePointer<sockaddr>, host: String = "") {
+        // Safe: the address is read as the type that its family names.
+        let bytes = UnsafeRawPointer(address)
+        switch Int32(address.pointee.sa_family) {
+        case AF_INET: self.init(bytes.loadUnaligned(as: sockaddr_in.self), host: host)
+        case AF_INET6: self.init(bytes.loadUnaligned(as: sockaddr_in6.self), host: host)
+        default: return nil
         }
     }
 }

@@ -10,12 +10,10 @@ import NIOPosix
 /// request has a connection of its own and is never repeated. Only `download` follows redirects. Callers limit how many requests
 /// they run at once.
 public struct OutgoingHTTP: Sendable {
-    /// The server has closed an idle connection, or was about to.
-    private struct StaleConnection: Error {}
-
-    private let connector: Connector
+    private let router: OutgoingRouter
     private let refusal: @Sendable () -> String?
-    private let pool = ConnectionPool()
+    /// For the addresses that users choose, and for the operator's.
+    private let guarded, unguarded: CurlClient
 
     /// - Parameters:
     ///   - allowedNetworks: private networks that users' addresses may lead to.
@@ -30,15 +28,19 @@ public struct OutgoingHTTP: Sendable {
         self.refusal = refusal
         let devices = (try? System.enumerateDevices()) ?? []
         let policy = DestinationPolicy(allowed: allowedNetworks, own: Set(devices.map { ClientAddress($0.address) }))
-        connector = Connector(
-            group: group, policy: policy, authoritiesPEM: authoritiesPEM, proxy: proxy, logger: logger)
+        let authorities = authoritiesPEM.map { pem in
+            Result { try TLSContext(TLSConfiguration(role: .client(authoritiesPEM: pem))) }
+        }
+        guarded = CurlClient(group: group, policy: policy, authorities: authorities)
+        unguarded = CurlClient(group: group, authorities: authorities)
+        router = OutgoingRouter(group: group, proxy: proxy, logger: logger)
     }
 
     /// An active channel through the proxy, for another protocol than HTTP. Nil if the host is reached directly.
     /// The host must be the operator's choice, because it passes no guard.
     package func tunnel(toHost host: String, port: Int) async throws -> (any NIOCore.Channel)? {
         if let reason = refusal() { throw OutgoingError.failed(reason) }
-        guard let tunnel = try await connector.tunnel(toHost: host, port: port, until: .now() + Handshake.timeout)
+        guard let tunnel = try await router.tunnel(toHost: host, port: port, until: .now() + Handshake.timeout)
         else { return nil }
         try await tunnel.channel.eventLoop.submit { tunnel.finish() }.get()
         try await tunnel.channel.setOption(.autoRead, value: true).get()
@@ -59,81 +61,81 @@ public struct OutgoingHTTP: Sendable {
     ) async throws(OutgoingError) -> OutgoingResponse {
         if let reason = refusal() { throw .failed(reason) }
         let deadline = NIODeadline.now() + TimeAmount(request.timeLimit)
-        let key = ConnectionPool.Key(
-            host: request.address.host, port: request.address.port, isSecure: request.address.isSecure,
-            isGuarded: request.chosenBy == .user)
-        func exchange(over connection: ClientConnection, isReused: Bool) async throws -> OutgoingResponse {
-            let timeout = connection.close(at: deadline)
-            var mayKeep = false
-            defer {
-                timeout.cancel()
-                if mayKeep { pool.keep(connection, for: key) } else { connection.close() }
-            }
-            let (response, isKeptAlive) = try await withTaskCancellationHandler {
-                let head = try await Self.begin(request, over: connection, isReused: isReused)
-                let (response, isWhole) = try await Self.response(head, connection, limit: bodyLimit, drain: drain)
-                return (response, isWhole && head.isKeepAlive && head.status != .switchingProtocols)
-            } onCancel: {
-                connection.close()
-            }
-            // A body without a length ends with its connection, also where this side has closed that.
-            try Task.checkCancellation()
-            guard NIODeadline.now() < deadline else { throw OutgoingError.timedOut }
-            mayKeep = isKeptAlive && request.isRepeatable
-            return response
-        }
         do {
-            if request.isRepeatable, let idle = pool.take(key) {
-                do {
-                    return try await exchange(over: idle, isReused: true)
-                } catch is StaleConnection {
-                    try Task.checkCancellation()
-                    guard NIODeadline.now() < deadline else { throw OutgoingError.timedOut }
-                }
+            let (transfer, head) = try await begin(request, until: deadline)
+            defer { transfer.cancel() }
+            return try await withTaskCancellationHandler {
+                try await Self.response(head, transfer, until: deadline, limit: bodyLimit, drain: drain)
+            } onCancel: {
+                transfer.cancel()
             }
-            return try await exchange(over: connector.open(key, until: deadline), isReused: false)
         } catch {
             throw NIODeadline.now() >= deadline ? .timedOut : Self.reason(error)
         }
     }
 
-    /// Sends the request and waits for the response's head.
-    private static func begin(
-        _ request: OutgoingRequest, over connection: ClientConnection, isReused: Bool
-    ) async throws -> HTTPResponseHead {
-        do {
-            try await connection.send(.head(request.head))
-            if !request.body.isEmpty { try await connection.send(.body(.byteBuffer(ByteBuffer(bytes: request.body)))) }
-            // A quick server has answered and closed by now, and the end of the request has no bytes.
-            try? await connection.send(.end(nil))
-            guard case .head(let head) = try await connection.next(hasTimeout: false) else {
-                throw OutgoingError.failed("a body came before its head")
+    /// Sends the request by the first route that connects, and waits for the response's head.
+    private func begin(
+        _ request: OutgoingRequest, until deadline: NIODeadline
+    ) async throws -> (HTTPTransfer, HTTPTransfer.Head) {
+        let (client, address) = (request.chosenBy == .user ? guarded : unguarded, request.address)
+        var first: OutgoingError?
+        for route in try await router.routes(to: address, policy: client.policy, until: deadline) {
+            var attempt = HTTPTransfer.Request(
+                request.method, address, headers: request.fields, body: .bytes(request.body),
+                connection: request.isRepeatable ? .any : .own, connectTime: deadline - .now())
+            attempt.route = route
+            do {
+                return try await Self.begin(attempt, with: client, until: deadline)
+            } catch let failure as TransferFailure where !failure.wasConnected {
+                let host = route.address ?? address.host
+                let reported = failure.proxyFailure.map { router.report($0, host: host, port: address.port) }
+                first = first ?? reported ?? Self.reason(failure)
             }
-            // Some servers send a 408 when they close an idle connection.
-            if isReused, head.status.code == 408 { throw StaleConnection() }
-            return head
-        } catch {
-            throw isReused ? StaleConnection() : error
         }
+        throw first ?? OutgoingError.privateAddress
     }
 
-    /// - Returns: the response, and whether it was read to its end.
+    /// Repeats the request on a new connection if an idle one has failed.
+    private static func begin(
+        _ request: HTTPTransfer.Request, with client: CurlClient, until deadline: NIODeadline
+    ) async throws -> (HTTPTransfer, HTTPTransfer.Head) {
+        try Task.checkCancellation()
+        guard NIODeadline.now() < deadline else { throw OutgoingError.timedOut }
+        let transfer = client.start(request)
+        do {
+            let head = try await withTaskCancellationHandler {
+                try await transfer.head(until: deadline)
+            } onCancel: {
+                transfer.cancel()
+            }
+            // Some servers send a 408 when they close an idle connection.
+            guard head.isReused, head.status == 408 else { return (transfer, head) }
+            transfer.cancel()
+        } catch let failure as TransferFailure where failure.wasReused {}
+        var repeated = request
+        repeated.connection = .new
+        return try await begin(repeated, with: client, until: deadline)
+    }
+
     private static func response(
-        _ head: HTTPResponseHead, _ connection: ClientConnection, limit choose: (OutgoingResponse) -> BodyLimit,
-        drain: (inout [UInt8]) async throws -> Void
-    ) async throws -> (OutgoingResponse, isWhole: Bool) {
-        var response = OutgoingResponse(status: Int(head.status.code), headers: head.headers, body: [])
+        _ head: HTTPTransfer.Head, _ transfer: HTTPTransfer, until deadline: NIODeadline,
+        limit choose: (OutgoingResponse) -> BodyLimit, drain: (inout [UInt8]) async throws -> Void
+    ) async throws -> OutgoingResponse {
+        var response = OutgoingResponse(status: head.status, headers: head.headers, body: [])
         let limit = choose(response)
         while true {
+            // A quick server never lets the transfer wait, so its timeout would not fire.
+            guard NIODeadline.now() < deadline else { throw OutgoingError.timedOut }
             switch limit {
             case .whole(let most) where response.body.count > most:
                 throw OutgoingError.tooLarge(most)
             case .prefix(let count) where response.body.count >= count:
                 response.body.removeLast(response.body.count - count)
-                return (response, false)
+                return response
             default: break
             }
-            guard case .body(let bytes) = try await connection.next(hasTimeout: false) else { return (response, true) }
+            guard let bytes = try await transfer.next(until: deadline) else { return response }
             response.body += bytes.readableBytesView
             try await drain(&response.body)
         }
@@ -141,14 +143,10 @@ public struct OutgoingHTTP: Sendable {
 
     private static func reason(_ error: any Error) -> OutgoingError {
         switch error {
-        case let error as OutgoingError:
-            return error
-        case let error as NIOConnectionError:
-            // A name may have several addresses. The failure of one that was tried says more than the refusal of another.
-            let reasons = error.connectionErrors.map { reason($0.error) }
-            return reasons.first { $0 != .privateAddress } ?? reasons.first ?? .failed("the host name is unknown")
-        default:
-            return .failed(ConnectionFailure.reason(of: error))
+        case let error as OutgoingError: error
+        case let failure as TransferFailure where failure.isPrivateAddress: .privateAddress
+        case let failure as TransferFailure where failure.isTimeout: .timedOut
+        default: .failed("\(error)")
         }
     }
 }

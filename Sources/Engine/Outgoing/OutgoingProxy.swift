@@ -1,3 +1,4 @@
+import FluxCore
 import FluxSecurity
 import Foundation
 import NIOCore
@@ -22,6 +23,18 @@ public struct OutgoingProxy: Sendable, CustomStringConvertible, CustomReflectabl
         package let description: String
 
         init(_ cause: Cause, _ description: String) { (self.cause, self.description) = (cause, description) }
+
+        /// From the answer to `CONNECT`. Nil if the tunnel is open.
+        init?(status: Int) {
+            switch status {
+            case 200..<300: return nil
+            case 401, 407: cause = .login
+            case 403: cause = .rule
+            case 404, 500, 502...504: cause = .destination
+            default: cause = .proxy
+            }
+            description = "status \(status)"
+        }
     }
 
     /// The exceptions that name this machine.
@@ -58,6 +71,22 @@ public struct OutgoingProxy: Sendable, CustomStringConvertible, CustomReflectabl
     public var description: String { Self.authority(host, port) }
     public var customMirror: Mirror { Mirror(self, children: [:]) }
 
+    /// Whether the proxy itself is reached with TLS.
+    var isSecure: Bool { kind == .https }
+
+    /// The URL for libcurl, with the login.
+    /// - Parameter resolvesNames: false if the proxy is given an address.
+    func curlURL(resolvesNames: Bool) -> String {
+        let scheme =
+            switch kind {
+            case .http: "http"
+            case .https: "https"
+            case .socks5: resolvesNames ? "socks5h" : "socks5"
+            }
+        let login = user.map { "\(PercentEncoding.encode($0)):\(PercentEncoding.encode(password))@" } ?? ""
+        return "\(scheme)://\(login)\(self)"
+    }
+
     /// Whether a host is reached directly.
     package func isBypassed(for host: String, port: Int) -> Bool {
         let address = ClientAddress(host)
@@ -68,7 +97,7 @@ public struct OutgoingProxy: Sendable, CustomStringConvertible, CustomReflectabl
         }
     }
 
-    /// Opens a tunnel. The proxy resolves a name. Cancelling the task closes the connection.
+    /// Opens a tunnel for another protocol than HTTP. The proxy resolves a name. Cancelling the task closes the connection.
     /// - Parameter tls: called for an `https` proxy.
     package func tunnel(
         toHost target: String, port targetPort: Int, on loop: any EventLoop, until deadline: NIODeadline,
@@ -105,20 +134,14 @@ public struct OutgoingProxy: Sendable, CustomStringConvertible, CustomReflectabl
         (host.contains(":") ? "[\(host)]" : host) + ":\(port)"
     }
 
-    /// RFC 9110, 9.3.6. Plain HTTP is tunnelled too, because a proxy would take `Host` from the address that it is given.
+    /// RFC 9110, 9.3.6.
     private func askHTTP(for target: String, on connection: Handshake) async throws {
         let login = user.map { Data("\($0):\(password)".utf8).base64EncodedString() }
         let authorization = login.map { "Proxy-Authorization: Basic \($0)\r\n" } ?? ""
         connection.send(Array("CONNECT \(target) HTTP/1.1\r\nHost: \(target)\r\n\(authorization)\r\n".utf8))
         let words = String(buffer: try await connection.readHead()).split(maxSplits: 2, whereSeparator: \.isWhitespace)
         let status = words.dropFirst().first.flatMap { Int($0) } ?? 0
-        switch status {
-        case 200..<300: return
-        case 401, 407: throw Failure(.login, "status \(status)")
-        case 403: throw Failure(.rule, "status \(status)")
-        case 404, 500, 502...504: throw Failure(.destination, "status \(status)")
-        default: throw Failure(.proxy, "status \(status)")
-        }
+        if let failure = Failure(status: status) { throw failure }
     }
 
     /// RFC 1928, with the passwords of RFC 1929.

@@ -39,15 +39,10 @@ public struct OutgoingRequest: Sendable {
     /// Whether sending it twice does no harm.
     var isRepeatable: Bool { method == .GET || method == .HEAD || isIdempotent }
 
-    var head: HTTPRequestHead {
+    var fields: HTTPHeaders {
         var fields = HTTPHeaders(headers)
-        fields.replaceOrAdd(name: "Host", value: address.hostField)
-        if !isRepeatable { fields.replaceOrAdd(name: "Connection", value: "close") }
         if !fields.contains(name: "User-Agent") { fields.add(name: "User-Agent", value: "Flux") }
-        if !body.isEmpty || method != .GET && method != .HEAD {
-            fields.replaceOrAdd(name: "Content-Length", value: String(body.count))
-        }
-        return HTTPRequestHead(version: .http1_1, method: method, uri: address.target, headers: fields)
+        return fields
     }
 }
 

@@ -37,6 +37,7 @@ struct AdminClient: Sendable {
     private static let pulseTimeout = Duration.seconds(5)
     /// How long connecting may take.
     private static let connectTime = TimeAmount.seconds(5)
+    private static let client = CurlClient(group: .singletonMultiThreadedEventLoopGroup)
 
     /// The node took the connection and did not answer, or not to the end.
     private enum Unanswered: Error {
@@ -112,45 +113,29 @@ struct AdminClient: Sendable {
         onPiece: (ByteBuffer) throws -> Void
     ) async throws {
         let host = url.host ?? "127.0.0.1"
-        let port = url.port ?? 80
-        guard
-            let connection = try? await ClientConnection.open(
-                host: host, port: port, tls: nil, group: .singletonMultiThreadedEventLoopGroup,
-                timeout: Self.connectTime)
-        else {
-            throw CommandFailure(.noNode, "no node answers at \(url): is it running, and is this its admin_listen?")
+        let authority = "\(host.contains(":") ? "[\(host)]" : host):\(url.port ?? 80)"
+        guard let address = WebAddress("http://" + authority + path) else {
+            throw CommandFailure(.usage, "\(url)\(path) is no valid address")
         }
-        var headers: HTTPHeaders = [
-            "Host": "\(host):\(port)", "Content-Type": "application/json", "Content-Length": String(body.count),
-            "Connection": "close", AdminServer.guardHeader: "1",
-        ]
+        var headers: HTTPHeaders = ["Content-Type": "application/json", AdminServer.guardHeader: "1"]
         if let token { headers.add(name: "Authorization", value: "Bearer \(token.text)") }
-        let head = HTTPRequestHead(version: .http1_1, method: method, uri: path, headers: headers)
-        // A node that refuses may answer and close before it has read everything, so reading does not wait for writing.
-        async let _ = {
-            for part: HTTPClientRequestPart in [.head(head), .body(.byteBuffer(ByteBuffer(bytes: body))), .end(nil)] {
-                try await connection.send(part)
-            }
-        }()
-        defer { connection.close() }
-        var status = HTTPResponseStatus.ok
-        var refusal = ""
-        while true {
+        let transfer = Self.client.start(
+            HTTPTransfer.Request(
+                method, address, headers: headers, body: .bytes(body), connection: .own, connectTime: Self.connectTime))
+        defer { transfer.cancel() }
+        do {
             // A process that was stopped keeps its connections open.
-            let deadline = NIODeadline.now() + TimeAmount(limit)
-            let timeout = connection.close(at: deadline)
-            defer { timeout.cancel() }
-            guard let part = try? await connection.next(hasTimeout: false) else {
-                throw .now() < deadline ? Unanswered.closed : .silent
+            let status = try await transfer.head(until: .now() + TimeAmount(limit)).status
+            var refusal = ""
+            while let piece = try await transfer.next(until: .now() + TimeAmount(limit)) {
+                if status == 200 { try onPiece(piece) } else { refusal += String(buffer: piece) }
             }
-            switch part {
-            case .head(let head): status = head.status
-            case .body(let piece) where status == .ok: try onPiece(piece)
-            case .body(let piece): refusal += String(buffer: piece)
-            case .end:
-                guard status == .ok else { throw Self.failure(status, refusal) }
-                return
+            guard status == 200 else { throw Self.failure(HTTPResponseStatus(statusCode: status), refusal) }
+        } catch let failure as TransferFailure {
+            guard failure.wasConnected else {
+                throw CommandFailure(.noNode, "no node answers at \(url): is it running, and is this its admin_listen?")
             }
+            throw failure.isTimeout ? Unanswered.silent : .closed
         }
     }
 

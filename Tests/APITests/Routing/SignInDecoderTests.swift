@@ -4,11 +4,10 @@ import Testing
 
 @testable import FluxAPI
 
-/// The decoders of what authenticator apps, OpenID providers and mail servers send.
+/// The decoders of what authenticator apps and OpenID providers send, and of mail addresses.
 struct SignInDecoderTests {
     private static let secret = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ"
     private static let claims: JSON = ["iss": "i", "aud": "c", "exp": 1_000, "nonce": "n", "sub": "s"]
-    private static let reply = Array("250-mail\r\n250 AUTH LOGIN PLAIN\r\n".utf8)
 
     private func token(_ claims: [UInt8]) -> IdentityToken? {
         try? IdentityToken(
@@ -41,12 +40,6 @@ struct SignInDecoderTests {
         }
     }
 
-    @Test func aReplyEndsWithItsLastLine() throws {
-        for count in Self.reply.indices { #expect(try SMTPReply.read(Array(Self.reply[..<count])) == nil) }
-        #expect(try SMTPReply.read(Self.reply)?.offers("PLAIN") == true)
-        #expect(throws: MailFailure.self) { try SMTPReply.read(Self.reply + Self.reply) }
-    }
-
     @Test func damagedInputIsRefusedOrStaysWithinBounds() async {
         var state: UInt64 = 23
         func damaged(_ bytes: some Sequence<UInt8>) -> [UInt8] {
@@ -58,7 +51,6 @@ struct SignInDecoderTests {
         }
         func text(_ sample: String) -> String { String(decoding: damaged(sample.utf8), as: UTF8.self) }
         for _ in 0..<5_000 {
-            if let reply = try? SMTPReply.read(damaged(Self.reply)) { #expect((200...599).contains(reply.code)) }
             if let token = token(damaged(Self.claims.encoded())) { #expect(!token.subject.isEmpty) }
             if let generator = OneTimePassword(base32: text(Self.secret)) { #expect(generator.secret.count >= 16) }
             if let mailbox = Mailbox(text("ada@example.org")) {

@@ -3,24 +3,19 @@ import NIOConcurrencyHelpers
 import NIOCore
 import NIOHTTP1
 
-/// A response whose body is still to be read. After the last piece the connection goes back to its owner; if it is left
-/// before, the connection is closed.
+/// A response whose body is still to be read. If it is left before the last piece, its connection is closed.
 final class S3Response: ObjectReader {
+    /// How long the service may be silent, or take no bytes.
+    static let stepTimeout = TimeAmount.seconds(30)
+
     let status: Int
     let headers: HTTPHeaders
-    private let connection: NIOLockedValueBox<ClientConnection?>
-    private let keep: @Sendable (ClientConnection) -> Void
+    private let transfer: HTTPTransfer
     private let text = NIOLockedValueBox("")
 
-    init(head: HTTPResponseHead, connection: ClientConnection, keep: @escaping @Sendable (ClientConnection) -> Void) {
-        status = Int(head.status.code)
-        headers = head.headers
-        self.connection = NIOLockedValueBox(connection)
-        if head.isKeepAlive {
-            self.keep = keep
-        } else {
-            self.keep = { connection in connection.close() }
-        }
+    init(head: HTTPTransfer.Head, transfer: HTTPTransfer) {
+        (status, headers) = (head.status, head.headers)
+        self.transfer = transfer
     }
 
     /// Bytes of the body, where the head says so.
@@ -61,21 +56,8 @@ final class S3Response: ObjectReader {
     }
 
     func next() async throws(StorageError) -> ByteBuffer? {
-        guard let connection = connection.withLockedValue({ $0 }) else { return nil }
-        do {
-            switch try await connection.next() {
-            case .body(let bytes):
-                return bytes
-            case .end:
-                self.connection.withLockedValue { $0 = nil }
-                keep(connection)
-                return nil
-            case .head:
-                throw StorageError.unavailable("a head within a body")
-            }
-        } catch {
-            abandon()
-            throw .unavailable(ConnectionFailure.reason(of: error))
+        do { return try await transfer.next(until: .now() + Self.stepTimeout) } catch {
+            throw .unavailable(error.description)
         }
     }
 
@@ -111,12 +93,7 @@ final class S3Response: ObjectReader {
     }
 
     /// Closes the connection instead of reading on.
-    func abandon() {
-        connection.withLockedValue { connection in
-            connection?.close()
-            connection = nil
-        }
-    }
+    func abandon() { transfer.cancel() }
 
     deinit { abandon() }
 }

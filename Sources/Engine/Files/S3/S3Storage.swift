@@ -3,10 +3,8 @@ import FluxOutgoing
 import FluxSecurity
 import Foundation
 import Logging
-import NIOConcurrencyHelpers
 import NIOCore
 import NIOHTTP1
-import NIOPosix
 
 /// Keeps files in an S3-compatible service.
 ///
@@ -17,11 +15,9 @@ import NIOPosix
 public final class S3Storage: ObjectStorage {
     private let configuration: S3Configuration
     private let signature: SignatureV4
-    private let tls: TLSContext?
-    private let group: any EventLoopGroup
+    private let client: CurlClient
     private let backoff: Backoff
     private let deletionRefusal: DeletionRefusal?
-    private let pool = ConnectionPool()
     private static let attempts = 8
     private static let pieceBytes = 128 << 10
     public let isShared = true
@@ -36,10 +32,10 @@ public final class S3Storage: ObjectStorage {
         self.configuration = configuration
         backoff = Backoff(first: firstBackoff, longest: firstBackoff * 30)
         signature = SignatureV4(credentials: configuration.credentials, region: configuration.region)
-        self.group = group
-        tls =
-            configuration.isSecure
-            ? try TLSContext(TLSConfiguration(role: .client(authoritiesPEM: configuration.authoritiesPEM))) : nil
+        let authorities = try configuration.authoritiesPEM.map {
+            try TLSContext(TLSConfiguration(role: .client(authoritiesPEM: $0)))
+        }
+        client = CurlClient(group: group, authorities: authorities.map { .success($0) })
     }
 
     public func put(
@@ -146,8 +142,7 @@ public final class S3Storage: ObjectStorage {
                 response.abandon()
             } catch {
                 if attempt == Self.attempts {
-                    throw .unavailable(
-                        "\(method) \(key?.description ?? "bucket"): \(ConnectionFailure.reason(of: error))")
+                    throw .unavailable("\(method) \(key?.description ?? "bucket"): \(error)")
                 }
             }
             do {
@@ -164,82 +159,35 @@ public final class S3Storage: ObjectStorage {
         content: UploadedContent?
     ) async throws -> S3Response {
         let path = configuration.path(of: key)
+        let parameters = query.map { "\($0)=\(PercentEncoding.encode($1))" }.joined(separator: "&")
+        let origin = (configuration.isSecure ? "https://" : "http://") + configuration.hostField
+        guard let address = WebAddress(origin + (query.isEmpty ? path : "\(path)?\(parameters)")) else {
+            throw StorageError.refused("the bucket's name is no part of a host name")
+        }
         let signed = signature.sign(
             SignatureV4.Request(
-                method: method, path: path, query: query, headers: fields + [("host", configuration.hostField)],
+                method: method, path: path, query: query, headers: fields + [("host", address.hostField)],
                 payloadHash: content == nil ? SignatureV4.emptyPayload : SignatureV4.unsignedPayload),
             at: Int(Timestamp.now().seconds))
-        let parameters = query.map { "\($0)=\(PercentEncoding.encode($1))" }.joined(separator: "&")
-        let head = HTTPRequestHead(
-            version: .http1_1, method: HTTPMethod(rawValue: method),
-            uri: query.isEmpty ? path : "\(path)?\(parameters)", headers: HTTPHeaders(signed))
-        let connection = try await takeConnection()
-        try await connection.send(.head(head))
-        // A request without content is whole with its head, so no answer to it is early.
-        let isSent = NIOLockedValueBox(content == nil)
-        // From the beginning: a service may refuse a file before it has all of it, and hang up.
-        async let answer = response(over: connection, isSent)
+        let transfer = client.start(
+            HTTPTransfer.Request(
+                HTTPMethod(rawValue: method), address, headers: HTTPHeaders(signed),
+                body: content.map { .streamed($0.size) } ?? .bytes([]), connection: .any))
         do {
-            if let content { try await Self.send(content, over: connection) }
-            try await connection.send(.end(nil))
-            isSent.withLockedValue { $0 = true }
+            if let content { try await Self.send(content, with: transfer) }
+            return S3Response(head: try await transfer.head(until: .now() + S3Response.stepTimeout), transfer: transfer)
         } catch {
-            let limit = connection.closeAfterTimeout()
-            defer { limit.cancel() }
-            // The service's answer explains more than the closed connection does.
-            if let answer = try? await answer { return answer }
+            transfer.cancel()
             throw error
         }
-        let limit = connection.closeAfterTimeout()
-        defer { limit.cancel() }
-        return try await answer
     }
 
-    private static func send(_ content: UploadedContent, over connection: ClientConnection) async throws {
-        var offset = 0
-        while offset < content.size {
-            let piece: ByteBuffer
-            do {
-                piece = try await content.read(offset..<min(content.size, offset + pieceBytes))
-            } catch {
-                connection.close()
-                throw error
-            }
-            offset += piece.readableBytes
-            try await connection.send(.body(.byteBuffer(piece)))
+    /// Stops when the transfer ends: a service may refuse a file before it has all of it.
+    private static func send(_ content: UploadedContent, with transfer: HTTPTransfer) async throws {
+        for offset in stride(from: 0, to: content.size, by: pieceBytes) {
+            let piece = try await content.read(offset..<offset + pieceBytes)
+            guard await transfer.send(piece, until: .now() + S3Response.stepTimeout) else { return }
         }
-    }
-
-    /// Waits for the response. One that comes before the request is through is read at once; then the connection is closed, because
-    /// nobody may read the rest of the request.
-    private func response(
-        over connection: ClientConnection, _ isSent: NIOLockedValueBox<Bool>
-    ) async throws -> S3Response {
-        while true {
-            // Informational heads come before the one that counts.
-            guard case .head(let head) = try await connection.next(hasTimeout: false) else {
-                throw StorageError.unavailable("a body before its head")
-            }
-            if head.status.code < 200 { continue }
-            if isSent.withLockedValue({ $0 }) {
-                return S3Response(head: head, connection: connection) { [pool, poolKey] in pool.keep($0, for: poolKey) }
-            }
-            let early = S3Response(head: head, connection: connection) { $0.close() }
-            try await early.discard()
-            early.abandon()
-            connection.close()
-            return early
-        }
-    }
-
-    private var poolKey: ConnectionPool.Key {
-        ConnectionPool.Key(host: configuration.serverName, port: configuration.port, isSecure: configuration.isSecure)
-    }
-
-    private func takeConnection() async throws -> ClientConnection {
-        if let kept = pool.take(poolKey) { return kept }
-        return try await ClientConnection.open(
-            host: configuration.serverName, port: configuration.port, tls: tls, group: group)
     }
 
     /// Reads `bytes 0-9/100`.

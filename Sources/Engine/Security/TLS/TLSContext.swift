@@ -46,6 +46,11 @@ public final class TLSContext: Sendable {
         try replace(with: configuration)
     }
 
+    /// Makes the `SSL_CTX` of another library's connection trust these authorities, with our versions and ciphers and the node's time.
+    package func applyClientRules(to other: OpaquePointer) -> Bool {
+        handle.withLockedValue { $0 }.applyClientRules(to: other)
+    }
+
     /// A handler for one new connection.
     ///
     /// - Parameter serverName: for a client, the host name or address that the server's certificate must carry; nil checks

@@ -1,4 +1,5 @@
 import COpenSSL
+import FluxCore
 
 /// Owns one configured `SSL_CTX`, freed with the last reference; connections keep the one they began with.
 ///
@@ -37,14 +38,25 @@ final class TLSContextHandle: @unchecked Sendable {
     private func setVersionsAndOptions(_ configuration: TLSConfiguration) throws(TLSError) {
         let version = configuration.minimumVersion == .tls13 ? TLS1_3_VERSION : TLS1_2_VERSION
         try check(flux_SSL_CTX_set_min_proto_version(pointer, version) == 1, "the version")
-        let suites = "ECDHE+AESGCM:ECDHE+CHACHA20:!aNULL"
-        try check(SSL_CTX_set_cipher_list(pointer, suites) == 1, "the cipher suites")
+        try check(SSL_CTX_set_cipher_list(pointer, Self.suites) == 1, "the cipher suites")
         // No session cache: it is memory per client. Resumption goes by tickets, which the client keeps.
         flux_SSL_CTX_set_session_cache_mode(pointer, Int(SSL_SESS_CACHE_OFF))
         SSL_CTX_set_options(pointer, Self.options)
         let mode = SSL_MODE_RELEASE_BUFFERS | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER
         flux_SSL_CTX_set_mode(pointer, Int(mode))
     }
+
+    func applyClientRules(to other: OpaquePointer) -> Bool {
+        SSL_CTX_set_options(other, Self.options)
+        X509_VERIFY_PARAM_set_time(SSL_CTX_get0_param(other), time_t(Timestamp.now().seconds))
+        // Safe: with 1, the other context takes a reference of its own. OpenSSL locks a store that several threads use.
+        let store = UnsafeMutableRawPointer(SSL_CTX_get_cert_store(pointer))
+        return SSL_CTX_ctrl(other, SSL_CTRL_SET_VERIFY_CERT_STORE, 1, store) == 1
+            && flux_SSL_CTX_set_min_proto_version(other, TLS1_2_VERSION) == 1
+            && SSL_CTX_set_cipher_list(other, Self.suites) == 1
+    }
+
+    private static let suites = "ECDHE+AESGCM:ECDHE+CHACHA20:!aNULL"
 
     private static var options: UInt64 {
         UInt64(SSL_OP_NO_RENEGOTIATION_BITS) | UInt64(SSL_OP_NO_COMPRESSION_BITS)

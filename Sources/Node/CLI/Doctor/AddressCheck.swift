@@ -34,13 +34,10 @@ struct AddressCheck {
     private func forwarding() async -> [Finding] {
         let fields: HTTPHeaders = ["X-Forwarded-For": ForwardingProbe.claimedAddress]
         let probe: ForwardingProbe? = await exchange(.GET, ProxyRoute.path, fields, within: .seconds(10)) {
-            _, connection in
-            let ends = connection.ends
+            head, next in
             var body: [UInt8] = []
-            while body.count < 4_096, case .body(let bytes) = try await connection.next() {
-                body += bytes.readableBytesView
-            }
-            return ForwardingProbe(answer: try JSON.parse(body), source: ends.own, target: ends.peer)
+            while body.count < 4_096, let bytes = try await next() { body += bytes.readableBytesView }
+            return ForwardingProbe(answer: try JSON.parse(body), source: head.ends.own, target: head.ends.peer)
         }
         guard let probe else {
             return [Finding("proxy", .warning, "\(ProxyRoute.path) gave no answer", remedy: "Run the doctor again.")]
@@ -54,7 +51,8 @@ struct AddressCheck {
             "Upgrade": "websocket", "Connection": "Upgrade", "Sec-WebSocket-Version": "13",
             "Sec-WebSocket-Key": "Zmx1eCBkb2N0b3IgdGVzdA==",
         ]
-        let opens = await status(.GET, "/?v=10&encoding=json", fields, within: .seconds(10)) == .switchingProtocols
+        let opens =
+            await exchange(.GET, "/?v=10&encoding=json", fields, within: .seconds(10)) { head, _ in head.status } == 101
         return Finding(
             "websocket", opens ? .ok : .problem, opens ? "opens" : "does not open",
             remedy: "Make the proxy use HTTP/1.1 to the node and forward the Upgrade and Connection headers.")
@@ -62,9 +60,10 @@ struct AddressCheck {
 
     /// Announces an upload and sends none of it. A proxy with a smaller limit refuses at once; others may wait for the body.
     private func upload(bytes: Int) async -> Finding {
-        let isRefused =
-            await status(.POST, ProxyRoute.path, ["Content-Length": "\(bytes)"], within: .seconds(2))
-            == .payloadTooLarge
+        let status = await exchange(.POST, ProxyRoute.path, [:], body: .streamed(bytes), within: .seconds(2)) {
+            head, _ in head.status
+        }
+        let isRefused = status == 413
         return Finding(
             "upload", isRefused ? .problem : .ok,
             "a request body of \(ByteSize.text(bytes)) is \(isRefused ? "rejected" : "not rejected")",
@@ -80,32 +79,17 @@ struct AddressCheck {
         return (try? JSON.parse(response.body)) ?? .null
     }
 
-    private func status(
-        _ method: HTTPMethod, _ path: String, _ fields: HTTPHeaders, within limit: Duration
-    ) async -> HTTPResponseStatus? {
-        await exchange(method, path, fields, within: limit) { head, _ in head.status }
-    }
-
     /// Sends only the head of a request. Nil if no answer comes, or `read` fails.
+    /// - Parameter read: gets the answer's head, and a function that gives the next piece of its body.
     private func exchange<Value>(
-        _ method: HTTPMethod, _ path: String, _ fields: HTTPHeaders, within limit: Duration,
-        read: (HTTPResponseHead, ClientConnection) async throws -> Value
+        _ method: HTTPMethod, _ path: String, _ fields: HTTPHeaders, body: HTTPTransfer.Request.Body = .bytes([]),
+        within limit: TimeAmount, read: (HTTPTransfer.Head, () async throws -> ByteBuffer?) async throws -> Value
     ) async -> Value? {
-        guard let address = WebAddress(origin),
-            let connection = try? await ClientConnection.open(
-                host: address.host, port: address.port,
-                tls: address.isSecure ? TLSContext(TLSConfiguration(role: .client(authoritiesPEM: nil))) : nil,
-                group: .singletonMultiThreadedEventLoopGroup)
-        else { return nil }
-        let closing = Task {
-            try? await Task.sleep(for: limit)
-            connection.close()
-        }
-        defer { closing.cancel() }
-        var head = HTTPRequestHead(version: .http1_1, method: method, uri: path, headers: fields)
-        head.headers.add(name: "Host", value: address.hostField)
-        try? await connection.send(.head(head))
-        guard case .head(let answer)? = try? await connection.next() else { return nil }
-        return try? await read(answer, connection)
+        guard let address = WebAddress(origin + path) else { return nil }
+        let transfer = CurlClient(group: .singletonMultiThreadedEventLoopGroup).start(
+            HTTPTransfer.Request(method, address, headers: fields, body: body, connection: .new))
+        defer { transfer.cancel() }
+        let deadline = NIODeadline.now() + limit
+        return try? await read(transfer.head(until: deadline)) { try await transfer.next(until: deadline) }
     }
 }

@@ -2,7 +2,6 @@ import FluxConfiguration
 import FluxOutgoing
 import FluxRuntime
 import FluxSecurity
-import NIOPosix
 
 /// Tries the mail server and the OpenID provider, where they are configured.
 struct SignInCheck {
@@ -15,14 +14,8 @@ struct SignInCheck {
     func run() async -> [Finding] { await mail() + provider() + admission() }
 
     private func mail() async -> [Finding] {
-        do {
-            guard let server = try configuration.mailServer(on: MultiThreadedEventLoopGroup.singleton) else {
-                return []
-            }
-            return [await .mail(server)]
-        } catch {
-            return [Finding("mail", failed: error, remedy: Finding.mailRemedy)]
-        }
+        guard let server = configuration.mailServer() else { return [] }
+        return [await .mail(server)]
     }
 
     private func provider() async -> [Finding] {

@@ -2,7 +2,6 @@ import FluxAPI
 import FluxConfiguration
 import FluxOutgoing
 import FluxSecurity
-import NIOCore
 
 extension NodeConfiguration {
     /// Nil where none is configured.
@@ -15,7 +14,7 @@ extension NodeConfiguration {
     }
 
     /// Nil where none is configured.
-    package func mailServer(on group: any EventLoopGroup) throws(CommandFailure) -> MailServer? {
+    package func mailServer() -> MailServer? {
         guard let host = signIn.mailHost, let sender = signIn.sender.flatMap(MailSender.init) else { return nil }
         let usualPort =
             switch signIn.mailSecurity {
@@ -23,11 +22,8 @@ extension NodeConfiguration {
             case .tls: 465
             case .plain: 25
             }
-        do {
-            return try MailServer(
-                host: host, port: signIn.mailPort ?? usualPort, security: signIn.mailSecurity, sender: sender,
-                account: signIn.mailUsername.map { ($0, signIn.mailPassword?.exposed ?? "") }, group: group,
-                refusal: outgoingRefusal)
-        } catch { throw CommandFailure(.configuration, "mail: \(error)") }
+        return MailServer(
+            host: host, port: signIn.mailPort ?? usualPort, security: signIn.mailSecurity, sender: sender,
+            account: signIn.mailUsername.map { ($0, signIn.mailPassword?.exposed ?? "") }, refusal: outgoingRefusal)
     }
 }

@@ -123,7 +123,7 @@ package struct NodeEdge: Sendable {
         let push = WebPushClient(
             store.database, http: configuration.outgoingHTTP(on: group, logger: logger),
             contact: configuration.signIn.pushContact ?? address.origin, logger: logger)
-        mail = try configuration.mailServer(on: group)
+        mail = configuration.mailServer()
         alerts = AlertSender(
             services: services, database: store.database, push: push, mail: mail, origin: address.origin)
         let features = try Self.features(

@@ -1,5 +1,6 @@
 """Mail servers, OpenID providers and push services that refuse, and what the operator learns of it."""
 import json
+import socketserver
 import threading
 import time
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -30,6 +31,26 @@ def test_doctor_tries_the_mail_server(mail):
     assert finding("mail", options, "mail.username=other").startswith("problem: the server answered 535")
     assert finding("mail", options, "mail.host=127.0.0.1", f"mail.port={port}") == f"problem: 127.0.0.1:{port}: Connection refused"
     assert inbox.empty()
+
+
+class Hasty(socketserver.StreamRequestHandler):
+    """Sends its reply to EHLO in pieces, and two replies to STARTTLS."""
+
+    def handle(self):
+        self.wfile.write(b"220 mail\r\n")
+        for line in self.rfile:
+            self.server.heard.append(line[:4])
+            for piece in [b"250-mail\r\n25", b"0 STARTTLS\r\n"] if line.startswith(b"EHLO") else [b"220 go on\r\n250 AUTH PLAIN\r\n"]:
+                self.wfile.write(piece)
+
+
+def test_a_reply_before_tls_does_not_pass_for_protected():
+    with socketserver.ThreadingTCPServer(("127.0.0.1", 0), Hasty) as server:
+        server.heard, server.daemon_threads = [], True
+        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
+        said = finding("mail", [], "mail.host=127.0.0.1", f"mail.port={server.server_address[1]}", "mail.from=flux@example.org")
+        server.shutdown()
+    assert said.endswith("the server does not speak SMTP") and server.heard[:2] == [b"EHLO", b"STAR"] and b"MAIL" not in server.heard
 
 
 @pytest.mark.long
