@@ -9,6 +9,8 @@
 static const long FLUX_CURL_HTTP_1_1 = CURL_HTTP_VERSION_1_1;
 static const long FLUX_CURL_TLS_REQUIRED = CURLUSESSL_ALL;
 static const long FLUX_CURL_AUTH_BASIC = CURLAUTH_BASIC;
+// CURLE_TOO_LARGE, which the headers have from version 8.6 on.
+static const unsigned FLUX_CURLE_TOO_LARGE = 100;
 
 // Swift cannot call variadic functions, so each type of argument has a wrapper.
 #define FLUX_CURL_SETTER(name, type) \

@@ -3,6 +3,9 @@ import CZlib
 import CZstd
 
 /// A compression that `Content-Encoding` names (RFC 9110, 8.4.1). Time and memory are linear in the input and the limit.
+///
+/// libcurl's decoders fail on gzip with several members and on unknown codings, and take a cut stream for whole. They would also run
+/// on the thread that all transfers share, without a limit between two layers.
 enum ContentCoding: String {
     case gzip, deflate, zstd
     case brotli = "br"

@@ -2,7 +2,8 @@ import FluxCore
 
 /// The redirects of one download: their number, and the cookies that some sites set on the way and then demand.
 ///
-/// A cookie goes only to the host that set it, whatever its `Domain` says.
+/// A cookie goes only to the host that set it, whatever its `Domain` says. libcurl does not follow redirects for us, because each needs its own
+/// check behind a proxy, and against a plugin's hosts.
 package struct Redirects: Sendable {
     private struct Cookie {
         let host: String

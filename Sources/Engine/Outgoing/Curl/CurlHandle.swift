@@ -105,7 +105,8 @@ final class CurlHandle {
         case CURLE_OPERATION_TIMEDOUT: "timed out"
         case CURLE_COULDNT_CONNECT where error != 0: String(cString: strerror(error))
         case CURLE_GOT_NOTHING, CURLE_PARTIAL_FILE, CURLE_SEND_ERROR, CURLE_RECV_ERROR: "the connection was closed"
-        case _ where lineBytes > Self.lineLimit: "the head is too long"
+        // Newer versions have limits of their own.
+        case _ where lineBytes > Self.lineLimit || code.rawValue == FLUX_CURLE_TOO_LARGE: "the head is too long"
         default: String(cString: curl_easy_strerror(code))
         }
     }

@@ -96,15 +96,24 @@ package struct MailTransfer: Sendable {
         }
         // libcurl's errors have only the code of a refusal.
         var (lines, refusal) = ([Substring](), (code: Int, text: String)?.none)
+        var lacksLogin = account != nil
         handle.onLine = { line in
+            if line.hasPrefix("235") { lacksLogin = false }
             lines.append(line.dropFirst(4))
             if line.dropFirst(3).first == "-" { return true }
             if let code = Int(line.prefix(3)), code >= 400 { refusal = (code, lines.joined(separator: " ")) }
             lines = []
             return true
         }
+        // libcurl would go on without the account if the server offers no AUTH.
+        var isLoginSkipped = false
+        handle.onConnected = { _, _ in
+            isLoginSkipped = lacksLogin
+            return !isLoginSkipped
+        }
         let code = handle.setupResult == CURLE_OK ? curl_easy_perform(handle.pointer) : handle.setupResult
-        return code == CURLE_OK ? nil : Self.failure(code, of: handle, refusal: refusal)
+        return code == CURLE_OK
+            ? nil : Self.failure(isLoginSkipped ? CURLE_LOGIN_DENIED : code, of: handle, refusal: refusal)
     }
 
     private static func failure(_ code: CURLcode, of handle: CurlHandle, refusal: (code: Int, text: String)?) -> Failure
@@ -117,7 +126,8 @@ package struct MailTransfer: Sendable {
         return switch code {
         case CURLE_USE_SSL_FAILED:
             .connection("the server does not offer STARTTLS; check mail.security", isTemporary: false)
-        case CURLE_LOGIN_DENIED: .connection("the server offers neither AUTH PLAIN nor AUTH LOGIN", isTemporary: false)
+        case CURLE_LOGIN_DENIED:
+            .connection("the server offers neither AUTH PLAIN nor AUTH LOGIN; check mail.security", isTemporary: false)
         case CURLE_WEIRD_SERVER_REPLY, CURLE_WRITE_ERROR:
             .connection("the server does not speak SMTP", isTemporary: false)
         case _ where handle.hasConnected: .interrupted
