@@ -48,8 +48,13 @@ def test_a_thousand_commands_are_imported_folded_and_searched(server, people):
     page = ada.go(f"/channels/{guild}/settings/plugins/custom-commands")
     lines = ["Command;Response", *(f"!c{n};Café für {n} €" for n in range(1001))]
     choose(page, "commands.csv", "\r\n".join(lines).encode("cp1252"))
+    expect(page.get_by_role("alert")).to_contain_text("Choose Windows-1252")
+    page.get_by_label("Encoding").select_option("windows-1252")
     expect(page.get_by_role("alert")).to_contain_text("at most 1,000")
     choose(page, "commands.csv", "\r\n".join(lines[:-1]).encode("cp1252"))
+    expect(page.get_by_role("alert")).to_contain_text("Choose Windows-1252")
+    page.get_by_label("Encoding").select_option("windows-1252")
+    look(ada, "plugin-import-encoding")
     press(page, "Add to the form")
     expect(page.locator(".plugin-item")).to_have_count(25)
     search, response = page.get_by_role("searchbox", name="Search in Commands"), page.get_by_role("textbox", name="Response")

@@ -2,14 +2,14 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { random } from "../../../test/random";
 import { mergeRows, readMembers, readRows, withoutRepeats } from "./import-rows";
-import { FileProblem, maxRows, readTable } from "./table";
+import { decode, FileProblem, maxRows, readTable } from "./table";
 import type { Setting } from "./values";
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 const units = (text: string) => text.split("").map((one) => one.charCodeAt(0));
 const utf16 = (text: string) => new Uint8Array(Uint16Array.from(units(text)).buffer);
-const members = (file: string | Uint8Array) =>
-  readMembers(typeof file === "string" ? utf8(file) : file, "xp", { xp: ["experience"] }, 1e9);
+const members = (file: string | Uint8Array, encoding = "utf-8") =>
+  readMembers(decode(typeof file === "string" ? utf8(file) : file, encoding), "xp", { xp: ["experience"] }, 1e9);
 const id = "412345678901234567";
 const commands = {
   key: "commands",
@@ -28,7 +28,7 @@ const commands = {
     { key: "response", type: "text", label: "Response", required: true, max_length: 10 },
   ],
 } as Setting;
-const rows = (text: string) => readRows(utf8(text), commands, {});
+const rows = (text: string) => readRows(text, commands, {});
 
 function refusal(read: () => unknown): string {
   try {
@@ -45,9 +45,6 @@ test("a leaderboard gives the same numbers however it was saved", () => {
   const player = `{"guild_id": "1", "id": "${id}", "detailed_xp": [1, 2, 22519], "username": "Zoë", "xp": 22519}`;
   for (const file of [
     csv,
-    Uint8Array.from(units(csv)),
-    utf16(`\ufeff${csv}`),
-    Uint8Array.from(units(csv).flatMap((unit) => [0, unit])),
     `\ufeffsep=;\r\nOur levels\r\n;;\r\nExperience;Name;User ID;\r\n22.519;Zoë;'${id};\r\n`,
     `id\tname\txp\r="${id}"\tZoë\t22\u202f519,00`,
     `id,name,xp\nid,name,xp\n${id}, "Zoë" ,"22,519"`,
@@ -56,6 +53,17 @@ test("a leaderboard gives the same numbers however it was saved", () => {
     `[[${player.replace(`"${id}"`, id)}]]`,
   ])
     assert.deepEqual(members(file), [{ id, name: "Zoë", value: 22519 }], String(file));
+  for (const [file, encoding] of [
+    [Uint8Array.from(units(csv)), "windows-1252"],
+    [utf16(`\ufeff${csv}`), "utf-16le"],
+    [Uint8Array.from(units(csv).flatMap((unit) => [0, unit])), "utf-16be"],
+  ] as const) {
+    assert.equal(
+      refusal(() => members(file)),
+      "notText",
+    );
+    assert.deepEqual(members(file, encoding), [{ id, name: "Zoë", value: 22519 }], encoding);
+  }
   assert.deepEqual(withoutRepeats(members(`id,xp\n${id},1\n${id},9\n${id},5`)), [{ id, name: "", value: 9 }]);
 });
 
@@ -95,7 +103,7 @@ test("a wrong leaderboard is refused with its line and the cause", () => {
 });
 
 test("a table may have as many rows as its limit, and no more", () => {
-  const read = (count: number) => readTable(utf8(`a\n${"1\n".repeat(count)}`), [{ names: ["a"], required: true }]);
+  const read = (count: number) => readTable(`a\n${"1\n".repeat(count)}`, [{ names: ["a"], required: true }]);
   assert.equal(read(maxRows).length, maxRows);
   assert.equal(
     refusal(() => read(maxRows + 1)),
@@ -140,17 +148,18 @@ test("any table survives being saved, and a damaged one is read or refused", () 
     const quoted = (text: string) =>
       next(2) || text.includes(separator) || /["\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
     const text = [["a", "b"], ...table].map((row) => row.map(quoted).join(separator)).join("\n");
-    const bytes = pick([utf8, utf16])(pick(["", "\ufeff"]) + text.replaceAll("\n", end));
+    const [encode, encoding] = pick([[utf8, "utf-8"] as const, [utf16, "utf-16le"] as const]);
+    const bytes = encode(pick(["", "\ufeff"]) + text.replaceAll("\n", end));
     const expected = table.map((row) => row.map((one) => one.trim()));
     assert.deepEqual(
-      readTable(bytes, columns).map(({ cells }) => cells),
+      readTable(decode(bytes, encoding), columns).map(({ cells }) => cells),
       expected,
       `seed ${seed}`,
     );
-    for (const whole of [bytes, utf8(JSON.stringify({ players: table.map(([a, b]) => ({ a, b })) }))]) {
+    for (const whole of [bytes, encode(JSON.stringify({ players: table.map(([a, b]) => ({ a, b })) }))]) {
       whole[next(whole.length)] = next(256);
       // This throws on any error but a `FileProblem`.
-      refusal(() => readTable(whole.subarray(0, whole.length - next(3)), columns));
+      refusal(() => readTable(decode(whole.subarray(0, whole.length - next(3)), encoding), columns));
     }
   }
 });

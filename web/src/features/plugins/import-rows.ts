@@ -12,8 +12,8 @@ export interface MemberNumber {
   value: number;
 }
 
-export function readMembers(bytes: Uint8Array, key: string, names: Names, max: number): MemberNumber[] {
-  const rows = readTable(bytes, [
+export function readMembers(text: string, key: string, names: Names, max: number): MemberNumber[] {
+  const rows = readTable(text, [
     { names: ["user_id", "discord_id", "member_id", "id"], required: true },
     { names: [key, ...namesOf(names, key)], required: true },
     { names: ["username", "name"], required: false },
@@ -61,14 +61,14 @@ function readNumber(value: string, cell: { place: Place; column: string }, min: 
 }
 
 /** The file's rows for a list setting. An empty cell gives no value. */
-export function readRows(bytes: Uint8Array, { fields = [] }: Setting, names: Names): Values[] {
+export function readRows(text: string, { fields = [] }: Setting, names: Names): Values[] {
   const isNeeded = (field: Setting, index: number) => index === 0 || (field.required && field.default === undefined);
   const columns = fields.map((field, index) => ({
     names: [field.key, field.label, ...namesOf(names, field.key)],
     required: isNeeded(field, index),
   }));
   const seen = new Map<string, string>();
-  return readTable(bytes, columns).flatMap(({ place, cells }) => {
+  return readTable(text, columns).flatMap(({ place, cells }) => {
     const row: Record<string, Value> = {};
     for (const [index, field] of fields.entries()) {
       const text = cells[index];

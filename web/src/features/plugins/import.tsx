@@ -7,13 +7,13 @@ import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { ErrorText, useAttempt } from "../../ui/attempt";
 import { Button } from "../../ui/button";
-import { SwitchRow } from "../../ui/field";
+import { Select, SwitchRow } from "../../ui/field";
 import { FileInput } from "../../ui/file-input";
 import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { type MemberNumber, mergeRows, readMembers, readRows, withoutRepeats } from "./import-rows";
 import type { Plugin } from "./plugin";
-import { FileProblem, maxFileBytes, maxRows } from "./table";
+import { decode, encodings, FileProblem, maxFileBytes, maxRows } from "./table";
 import type { Values } from "./values";
 
 /** The most that one request takes. */
@@ -45,9 +45,11 @@ export function Import({ guild, plugin, declared, values, onChange }: ImportProp
   const { busy, error, setError, attempt } = useAttempt(t.failed);
   const [members, setMembers] = useState<{ all: MemberNumber[]; replace: boolean; result: PluginImportResult }>();
   const [rows, setRows] = useState<Values[]>();
+  const [source, setSource] = useState({ files: [] as readonly File[], encoding: "utf-8" });
   const list = declared.into === "settings" ? plugin.fields.find(({ key }) => key === declared.key) : undefined;
   const present = values[declared.key] as readonly Values[];
   const close = () => {
+    setSource({ files: [], encoding: "utf-8" });
     setMembers(undefined);
     setRows(undefined);
   };
@@ -69,23 +71,24 @@ export function Import({ guild, plugin, declared, values, onChange }: ImportProp
   const compare = async (all: MemberNumber[], replace: boolean) =>
     setMembers({ all, replace, result: await send(all, replace, true) });
 
-  const read = async (files: readonly File[]) => {
+  const read = async (files: readonly File[], encoding: string) => {
     close();
+    setSource({ files, encoding });
     let name = "";
-    const readAll = async <T,>(readOne: (bytes: Uint8Array) => T[]) => {
+    const readAll = async <T,>(readOne: (text: string) => T[]) => {
       if (files.reduce((sum, { size }) => sum + size, 0) > maxFileBytes)
         throw new FileProblem("tooLarge", { limit: maxFileBytes / 1e6 });
       const parts: T[][] = [];
       for (const file of files) {
         name = file.name;
-        parts.push(readOne(new Uint8Array(await file.arrayBuffer())));
+        parts.push(readOne(decode(new Uint8Array(await file.arrayBuffer()), encoding)));
       }
       return parts.flat();
     };
     try {
-      if (list) return setRows(await readAll((bytes) => readRows(bytes, list, declared.columns)));
+      if (list) return setRows(await readAll((text) => readRows(text, list, declared.columns)));
       const { key, columns, max = 0 } = declared;
-      const all = withoutRepeats(await readAll((bytes) => readMembers(bytes, key, columns, max)));
+      const all = withoutRepeats(await readAll((text) => readMembers(text, key, columns, max)));
       if (all.length > maxRows) throw new FileProblem("tooManyRows", { limit: maxRows });
       await compare(all, false);
     } catch (problem) {
@@ -140,9 +143,18 @@ export function Import({ guild, plugin, declared, values, onChange }: ImportProp
           ref={input}
           accept=".csv,.tsv,.txt,.json"
           multiple
-          onChoose={(chosen) => attempt(() => read(chosen))}
+          onChoose={(chosen) => attempt(() => read(chosen, "utf-8"))}
         />
       </div>
+      {source.files.length > 0 && (
+        <Select
+          label={t.encoding}
+          isShort
+          options={encodings}
+          value={source.encoding}
+          onChange={(encoding) => attempt(() => read(source.files, encoding))}
+        />
+      )}
       <ErrorText text={problem} />
       {!list && !!plugin.pending_imports && <output>{t.pending(plugin.pending_imports)}</output>}
       {preview && (

@@ -2,6 +2,13 @@
 
 export const maxFileBytes = 100_000_000;
 export const maxRows = 200_000;
+/** What a person can choose from, by the labels of `TextDecoder`. */
+export const encodings = [
+  { value: "utf-8", label: "UTF-8" },
+  { value: "windows-1252", label: "Windows-1252" },
+  { value: "utf-16le", label: "UTF-16" },
+  { value: "utf-16be", label: "UTF-16 BE" },
+];
 /** How many rows, such as a title, may stand above the header. */
 const maxTitleRows = 20;
 
@@ -49,8 +56,7 @@ export interface Row {
 }
 
 /** Returns at least one row, or throws a `FileProblem`. */
-export function readTable(bytes: Uint8Array, columns: readonly Column[]): Row[] {
-  const text = decode(bytes);
+export function readTable(text: string, columns: readonly Column[]): Row[] {
   const rows: Row[] = [];
   for (const row of /^\s*(\{|\[\s*[[{\]])/.test(text) ? jsonRows(text, columns) : csvRows(text, columns)) {
     if (rows.push(row) > maxRows) throw new FileProblem("tooManyRows", { limit: maxRows });
@@ -59,18 +65,13 @@ export function readTable(bytes: Uint8Array, columns: readonly Column[]): Row[] 
   return rows;
 }
 
-function decode(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  const isLittleEndian = (first === 0xff && second === 0xfe) || second === 0;
-  const isBigEndian = (first === 0xfe && second === 0xff) || first === 0;
-  const encoding = isLittleEndian ? "utf-16le" : isBigEndian ? "utf-16be" : "utf-8";
+/** A file's text with line feeds. Throws a `FileProblem` if it is not text in that encoding. */
+export function decode(bytes: Uint8Array, encoding: string): string {
   let text: string;
   try {
     text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
-    // That is what Excel's plain "CSV" has. A file with a byte order mark is damaged instead.
-    if (encoding !== "utf-8" || first === 0xef) throw new FileProblem("notText");
-    text = new TextDecoder("windows-1252").decode(bytes);
+    throw new FileProblem("notText");
   }
   if (text.includes("\0")) throw new FileProblem("notText");
   return text.replace(/\r\n?/g, "\n");
