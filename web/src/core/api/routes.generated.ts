@@ -12,7 +12,7 @@ export interface Routes {
   "POST /admin/bulk/users": { body: { action: "lock" | "unlock" | "delete"; user_ids: Snowflake[]; reason?: string }; response: { done: number; skipped: Array<{ id: Snowflake; reason: "administrator" | "owns_guild" | "unknown" }> } };
   "DELETE /admin/channels/{}/messages/{}": { response: { deleted: boolean } };
   "DELETE /admin/files": { query: { file_id?: Snowflake; user?: string; guild_id?: Snowflake; older_than_seconds?: number; larger_than_bytes?: number; limit?: number; cursor?: string }; response: { removed: number; remaining: number | null; cursor: string | null } };
-  "GET /admin/files": { query: { file_id?: Snowflake; user?: string; guild_id?: Snowflake; older_than_seconds?: number; larger_than_bytes?: number; limit?: number; cursor?: string }; response: { count: number; bytes: number; files: Array<{ id: Snowflake; filename: string | null; bytes: number; user_id: Snowflake; username: string | null; channel_id: Snowflake; message_id: Snowflake; quarantined: boolean; created_at: string }> } };
+  "GET /admin/files": { query: { file_id?: Snowflake; user?: string; guild_id?: Snowflake; older_than_seconds?: number; larger_than_bytes?: number; limit?: number }; response: { count: number; bytes: number; files: Array<{ id: Snowflake; filename: string | null; bytes: number; user_id: Snowflake; username: string | null; channel_id: Snowflake; message_id: Snowflake; quarantined: boolean; created_at: string }> } };
   "PUT /admin/files/quota": { body: { quota_bytes: number | null }; response: { quota_bytes: number | null } };
   "GET /admin/files/usage": { query: { limit?: number }; response: { quota_bytes: number | null; users: Array<{ user_id: Snowflake; username: string | null; count: number; bytes: number; quota_bytes: number | null }> } };
   "GET /admin/guilds": { query: { query?: string; allowed?: boolean; before?: Snowflake; limit?: number }; response: { guilds: HostedGuild[] } };
@@ -33,7 +33,7 @@ export interface Routes {
   "GET /admin/log-level": { response: { log_level: StandingOrder } };
   "PUT /admin/log-level": { body: { text: "trace" | "debug" | "info" | "notice" | "warning" | "error" | "critical"; seconds?: number }; response: { log_level: StandingOrder } };
   "DELETE /admin/messages": { query: { older_than_seconds?: number; before?: Snowflake; guild_id?: Snowflake; channel_id?: Snowflake; user?: string; include_pinned?: boolean; cursor?: string }; response: { deleted: number; cursor: string | null } };
-  "GET /admin/messages": { query: { older_than_seconds?: number; before?: Snowflake; guild_id?: Snowflake; channel_id?: Snowflake; user?: string; include_pinned?: boolean; cursor?: string }; response: { count: number; direct_count: number; exact: boolean; before: Snowflake } };
+  "GET /admin/messages": { query: { older_than_seconds?: number; before?: Snowflake; guild_id?: Snowflake; channel_id?: Snowflake; user?: string; include_pinned?: boolean }; response: { count: number; direct_count: number; exact: boolean; before: Snowflake } };
   "GET /admin/online": { query: { before?: Snowflake; limit?: number }; response: { users: Array<(Account) & ({ nodes: string[] })>; silent_nodes: string[] } };
   "POST /admin/plugin-previews": { body: { archive?: string; files?: Record<string, string> }; response: PluginPreview };
   "GET /admin/plugins": { response: { plugins: ServerPlugin[] } };
