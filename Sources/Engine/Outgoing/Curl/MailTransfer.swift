@@ -127,7 +127,7 @@ package struct MailTransfer: Sendable {
         case CURLE_USE_SSL_FAILED:
             .connection("the server does not offer STARTTLS; check mail.security", isTemporary: false)
         case CURLE_LOGIN_DENIED:
-            .connection("the server offers neither AUTH PLAIN nor AUTH LOGIN; check mail.security", isTemporary: false)
+            .connection("the server offers neither AUTH PLAIN nor AUTH LOGIN", isTemporary: false)
         case CURLE_WEIRD_SERVER_REPLY, CURLE_WRITE_ERROR:
             .connection("the server does not speak SMTP", isTemporary: false)
         case _ where handle.hasConnected: .interrupted

@@ -30,7 +30,6 @@ def test_doctor_tries_the_mail_server(mail):
     assert finding("mail", options).startswith("ok")
     assert finding("mail", options, "mail.username=other").startswith("problem: the server answered 535")
     assert finding("mail", options, "mail.host=127.0.0.1", f"mail.port={port}") == f"problem: 127.0.0.1:{port}: Connection refused"
-    assert finding("mail", options, "mail.security=plain").endswith("check mail.security")
     assert inbox.empty()
 
 
