@@ -114,7 +114,9 @@ final class CurlHandle {
     /// What is wrong with the handshake or the certificate, if that is the failure. It may name the host.
     func tlsReason(of code: CURLcode) -> String? {
         guard code == CURLE_PEER_FAILED_VERIFICATION || code == CURLE_SSL_CONNECT_ERROR else { return nil }
-        return errorText.pointee == 0 ? reason(of: code) : String(cString: errorText)
+        let text = errorText.pointee == 0 ? reason(of: code) : String(cString: errorText)
+        // libcurl has no code of its own for a wrong name. These are OpenSSL's words, which people know from other programs.
+        return text.contains("subject name") ? "certificate verify failed (hostname mismatch)" : text
     }
 
     private func note(_ code: CURLcode) { if code != CURLE_OK { setupResult = code } }
