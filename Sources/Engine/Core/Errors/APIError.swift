@@ -105,7 +105,7 @@ extension APIError {
     public static let onlyPeople = APIError(status: 403, code: 20001, message: "Bots cannot use this endpoint")
     public static let onlyBots = APIError(status: 403, code: 20002, message: "Only bots can use this endpoint")
 
-    /// Nothing was stored. Retry after `Retry-After` and a random pause.
+    /// Retry after `Retry-After` and a random pause.
     public static let notCommitted = APIError(
         status: 503, code: 130000, message: "The write could not be committed in time. Nothing was stored.",
         retryAfter: 1)

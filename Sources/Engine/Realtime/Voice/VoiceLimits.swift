@@ -28,7 +28,6 @@ extension APIError {
     static let notInVoice = APIError(status: 400, code: 40032, message: "Target user is not connected to voice.")
     /// It is over, or was replaced.
     static let unknownStream = APIError(status: 404, code: 10049, message: "Unknown Stream")
-    /// A node of the cluster may also be too old for voice.
     static let voiceIsOff = APIError(status: 403, code: 40100, message: "Voice is turned off on this server.")
     static let mayNotStream = APIError(status: 403, code: 50100, message: "You may not show a camera or a screen here.")
     static let soundWhileMuted = APIError(

@@ -41,14 +41,16 @@ package struct ImportServices: Sendable {
         guard try !request.caller.isPersonalToken else { throw APIError.notForPersonalTokens }
         guard try await AdministeredUsers(database).administrators().contains(request.caller.userID) else {
             throw APIError(
-                status: 403, code: 50013, message: "Only an administrator of this server can move a guild here.")
+                status: 403, code: APIError.missingPermissions.code,
+                message: "Only an administrator of this server can move a guild here.")
         }
     }
 
     func requireOwner(of guild: GuildID, _ request: APIRequest) async throws {
         guard try await GuildLoading(database).find(guild)?.ownerID == request.caller.userID else {
             throw APIError(
-                status: 403, code: 50013, message: "This guild is here already, and only its owner can add to it.")
+                status: 403, code: APIError.missingPermissions.code,
+                message: "This guild is here already, and only its owner can add to it.")
         }
     }
 
