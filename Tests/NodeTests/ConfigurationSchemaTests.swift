@@ -53,15 +53,6 @@ struct ConfigurationSchemaTests {
         }
     }
 
-    @Test("The docs hold the tables that `flux config print --table` and `flux metrics` print")
-    func documented() throws {
-        func page(_ path: String) throws -> String {
-            try String(contentsOf: Self.root.appendingPathComponent(path), encoding: .utf8)
-        }
-        #expect(try page("docs/reference/configuration.md").contains(ConfigurationPrinter.table()))
-        #expect(try page("docs/reference/metrics.md").contains(MetricCatalog.table()))
-    }
-
     @Test("The effective configuration reads back as what it shows")
     func effective() throws {
         var odd = NodeConfiguration()

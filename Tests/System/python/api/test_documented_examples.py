@@ -20,7 +20,7 @@ from mocks.klipy import gif
 from nodes import ROOT
 
 FOLDER = ROOT / "docs/api"
-NO_FEATURE = {"README", "bots", "compatibility", "libraries", "openapi", "protocol"}
+NO_FEATURE = {"README", "bots", "compatibility", "extensions", "libraries", "protocol"}
 BLOCK = re.compile(r"^```http\n(.*?)\n```$", re.M | re.S)
 # Their responses depend on work in the background, so their GET is repeated until it fits.
 DELAYED = {"message-requests", "previews", "search"}

@@ -107,7 +107,7 @@ export class Gateway {
     this.#handle({ type: "activity", present });
   }
 
-  /** Sends a message (docs/api/protocol.md, "Sending over the socket"). Rejects with status 0 when the outcome is unknown. */
+  /** Sends a message (docs/api/extensions.md, "Sending over the socket"). Rejects with status 0 when the outcome is unknown. */
   sendMessage(message: { nonce: string; [key: string]: unknown }): Promise<SendAck> {
     return this.#request({ op: Op.send, d: message }, message.nonce) as Promise<SendAck>;
   }
@@ -122,7 +122,7 @@ export class Gateway {
     await this.#request({ op: Op.members, d }, nonce);
   }
 
-  /** Makes a request (docs/api/protocol.md, "Requests over the socket"). Resolves to undefined if no response can come. */
+  /** Makes a request (docs/api/extensions.md, "Requests over the socket"). Resolves to undefined if no response can come. */
   async request(request: object): Promise<SocketResponse | undefined> {
     if (!this.isOpen || !this.#connection.isOnline) return undefined;
     this.#nonces += 1;

@@ -20,7 +20,7 @@ const maxClaimed = 4096;
 /** Members come in many small chunks, so the parts of earlier ones stay, up to this many. */
 const maxMemberParts = 80;
 
-/** Keeps large events as they came, so that the server sends only what differs (docs/api/protocol.md, "Returning"). It has no I/O. */
+/** Keeps large events as they came, so that the server sends only what differs (docs/api/extensions.md, "Returning"). It has no I/O. */
 export class HeldParts {
   readonly byKind = new Map<PartKind, Held>();
   /** What the claims named to which an event may still refer, oldest first. */

@@ -31,7 +31,7 @@ export type LoggedEvent = EventOf<(typeof loggedEvents)[number]>;
 export type LogEvent = LoggedEvent & { readonly d: LogPosition };
 
 /**
- * A page of a channel's log (docs/api/protocol.md, "Dense sequence numbers"). `messages` is the newest page in place of the events,
+ * A page of a channel's log (docs/api/extensions.md, "Dense sequence numbers"). `messages` is the newest page in place of the events,
  * if the request had `or_newest` and was far behind.
  */
 export type LogResponse = Omit<EventPage, "events"> & { readonly events: readonly LogEvent[] };

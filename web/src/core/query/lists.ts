@@ -3,7 +3,7 @@ import type { GatewayEvents } from "../event-map";
 import type { ListName, Ready } from "../model/wire";
 import { Cell } from "../reactive";
 
-/** The person's lists that READY has versions of (docs/api/protocol.md, "What a client need not fetch"), with the events that void a version. */
+/** The person's lists that READY has versions of (docs/api/extensions.md, "What a client need not fetch"), with the events that void a version. */
 const changes = {
   saved_messages: ["SAVED_MESSAGE_CREATE", "SAVED_MESSAGE_DELETE"],
   scheduled_messages: ["SCHEDULED_MESSAGE_UPDATE"],

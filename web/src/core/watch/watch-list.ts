@@ -15,7 +15,7 @@ export interface WatchAck {
 }
 
 /**
- * The session's list of watched channels (docs/api/protocol.md, 10.7), without I/O. One change is in flight at a time. A channel counts as
+ * The session's list of watched channels (docs/api/extensions.md, 10.7), without I/O. One change is in flight at a time. A channel counts as
  * watched from the ack of the list that adds it until a list without it is sent.
  */
 export class WatchList {

@@ -7,7 +7,7 @@ import { Table } from "../../core/store/table";
 import { Throttle } from "../../core/throttle";
 import { applyUpdate, type MemberPage } from "./groups";
 
-/** The `d` of op 14 (docs/api/protocol.md, "Member list"). */
+/** The `d` of op 14 (docs/api/extensions.md, "Member list"). */
 interface Request {
   readonly guild_id?: Id;
   readonly channel_id?: Id;
