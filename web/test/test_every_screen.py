@@ -76,6 +76,8 @@ def furnish(nia) -> dict[str, str]:
         "conversation": f"/channels/@me/{call('POST', '/users/@me/channels', {'recipient_id': author})['id']}",
         "friends": "/channels/@me/friends",
         "message requests": "/message-requests",
+        "inbox": "/inbox",
+        "inbox conversation": f"/inbox/{guild}/{channels[0]}",
         "scheduled": "/scheduled",
         "person": f"/people/{author}",
         "invite": f"/invite/{call('POST', f'{text}/invites', {})['code']}",

@@ -279,7 +279,11 @@ def test_links_search_and_the_inbox_lead_into_a_closed_post(club):
 
     club.ben.go(club.at(club.general))
     press(ben, "Inbox")
-    ben.get_by_role("link", name="Jump").click()
+    ben.get_by_role("tab", name="Mentions").click()
+    ben.get_by_role("tabpanel").get_by_role("link", name="Avalanche course").click()
+    expect(heading).to_be_visible()
+    ben.get_by_role("link", name="Jump", exact=True).click()
+    expect(ben.get_by_role("tabpanel")).to_have_count(0)
     expect(heading).to_be_visible()
 
     club.ben.until(lambda: club.ben.call("GET", f"/guilds/{club.guild}/messages/search?content=avalanche").get("total_results"), 1)

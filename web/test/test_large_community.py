@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import expect
 from support import scenes
 from support.chat import field, link, log, message, say
+from support.inbox import inbox_of
 from support.menus import item
 from support.people import PASSWORD
 from support.phone import PHONE, hold
@@ -52,8 +53,11 @@ def test_age_restricted_content_shows_nowhere_unasked(scene):
 
     hides(message(page, "Forwarded"))
     page.keyboard.press("Control+i")
+    hides(inbox_of(page).get_by_role("listitem"))
+    hides(page.get_by_role("main").get_by_role("heading", level=2))
+    page.get_by_role("tab", name="Mentions").click()
     hides(page.locator(".inbox .message-card"))
-    page.keyboard.press("Escape")
+    page.keyboard.press("Control+i")
     page.get_by_role("button", name="Search messages").click()
     page.locator(".panel input").fill("accident")
     page.keyboard.press("Enter")
@@ -101,12 +105,14 @@ def test_a_long_sidebar(scene):
     expect(far).to_be_visible()
 
     page.keyboard.press("Control+i")
-    inbox = page.get_by_role("dialog", name="Inbox")
+    inbox = inbox_of(page)
     inbox.get_by_role("tab", name="Unreads").click()
     expect(inbox).to_contain_text("up here")
     ada.check_access("unreads")
     inbox.get_by_role("button", name="Mark as read").click()
     expect(inbox).to_contain_text("You are all caught up")
+    inbox.get_by_role("button", name="Close inbox").click()
+    expect(link(page, "huts")).to_be_visible()
     expect(far).to_have_count(0)
 
 

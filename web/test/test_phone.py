@@ -100,15 +100,22 @@ def test_back_returns_to_results(scene):
 
     ada.call("PUT", f"/channels/{place['channel']}/pins/{first}")
     sheet = page.get_by_role("dialog")
-    for name in ("Pinned", "Inbox"):
-        if name == "Inbox":
-            arrow(page).tap()
-        page.get_by_role("button", name=name).tap()
-        sheet.get_by_role("link", name="Jump").first.tap()
-        for count in (0, 1):
-            expect(sheet).to_have_count(count)
-            page.go_back()
-        expect(sheet).to_have_count(0)
+    page.get_by_role("button", name="Pinned").tap()
+    sheet.get_by_role("link", name="Jump").first.tap()
+    for count in (0, 1):
+        expect(sheet).to_have_count(count)
+        page.go_back()
+    expect(sheet).to_have_count(0)
+
+    arrow(page).tap()
+    page.get_by_role("button", name="Inbox").tap()
+    page.get_by_role("tab", name="Mentions").tap()
+    mentions = page.get_by_role("tabpanel", name="Mentions")
+    mentions.get_by_role("link").first.tap()
+    for count in (0, 1):
+        expect(mentions).to_have_count(count)
+        page.go_back()
+    expect(mentions).to_have_count(0)
 
 
 def test_a_picture_and_a_link(scene):

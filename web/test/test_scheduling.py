@@ -5,7 +5,7 @@ from datetime import datetime, timedelta, timezone
 import pytest
 from playwright.sync_api import expect
 from support.database import sql
-from support.inbox import club
+from support.inbox import club, inbox_of
 from support.themes import check_still_themes
 
 PHONE = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True}
@@ -47,7 +47,7 @@ def test_scheduling_and_reminding(server, people):
     expect(page.get_by_text("Reminder: Who brings the rope?")).to_be_visible()
     page.get_by_role("button", name="Inbox, 1 reminder").click()
     page.get_by_role("region", name="Due").get_by_role("button", name="Mark as done").click()
-    expect(page.get_by_role("dialog", name="Inbox")).to_contain_text("No reminders")
+    expect(inbox_of(page)).to_contain_text("No reminders")
 
 
 def test_the_list_opens_by_its_address(server, people):
@@ -143,16 +143,14 @@ def test_editing_failing_and_snoozing(server, people, size):
     bob.go(f"/channels/{guild}/{channel}")
     expect(page.get_by_text("1 scheduled message was not sent")).to_be_visible()
     page.keyboard.press("Control+i")
-    inbox = page.get_by_role("dialog", name="Inbox")
-    inbox.get_by_role("tab", name="Reminders").click()
+    inbox = inbox_of(page)
+    inbox.get_by_role("tab", name="Saved").click()
     inbox.get_by_role("button", name="Snooze").click()
     page.get_by_role("button", name="Tomorrow morning").click()
     expect(page.get_by_role("dialog", name="Remind me")).to_be_hidden()
-    if not inbox.is_visible():
-        page.keyboard.press("Control+i")
     expect(inbox.get_by_role("region", name="Upcoming")).to_contain_text("Who brings the rope?")
     check_still_themes(bob, f"reminders-{size}")
-    inbox.get_by_role("region", name="Due").get_by_role("link", name="Jump").click()
+    inbox.get_by_role("region", name="Due").get_by_role("link", name="Scheduled message not sent").click()
     expect(rows).to_contain_text("Not sent: you do not have permission.")
     check_still_themes(bob, f"scheduled-{size}")
     rows.get_by_role("button", name="Send now").click()

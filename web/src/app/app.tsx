@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from "react";
 import { appStrings } from "strings/app";
 import { isVoice } from "../core/model/types";
 import { firstPaint, markFirstPaint } from "../core/page/first-paint";
-import { parseRoute, type Route } from "../core/routes";
+import { isInboxPath, parseRoute, type Route } from "../core/routes";
 import { client } from "../core/start";
 import { editors } from "../features/messages/load-editors";
 import { Slot } from "../features/slots/slots";
@@ -10,7 +10,7 @@ import { Boundary, lazy } from "../ui/boundary";
 import { CardScreen } from "../ui/card-screen";
 import { DialogHost } from "../ui/dialog-host";
 import { Logo } from "../ui/logo";
-import { isTouch } from "../ui/media";
+import { isTouch, wideScreen } from "../ui/media";
 import { currentPath, navigate } from "../ui/router";
 import { useStrings } from "../ui/strings";
 import { title } from "../ui/title";
@@ -130,7 +130,7 @@ function AuthenticatedApp({ route, justLoggedIn }: { route: Route; justLoggedIn:
  * It shares the screen's boundary, so that it waits for a screen that is still loading.
  */
 function FocusOnNavigate({ route }: { route: Route }) {
-  const screen = route.at === "channel" ? `${route.guild} ${route.channel}` : currentPath.get();
+  const screen = route.at === "channel" ? `${route.guild} ${route.channel} ${route.isInbox}` : currentPath.get();
   const channel = route.at === "channel" ? client.store.channels.peek(route.channel ?? "") : undefined;
   const isCall = channel !== undefined && isVoice(channel);
   const isLoading = useValue(() => !editors.get(), []) && channel !== undefined;
@@ -138,6 +138,8 @@ function FocusOnNavigate({ route }: { route: Route }) {
   useEffect(() => {
     if (previous.current === screen || isLoading) return;
     previous.current = screen;
+    // The inbox keeps the focus in its list.
+    if (isInboxPath(currentPath.get()) && matchMedia(wideScreen).matches) return;
     const main = document.querySelector("main");
     const active = document.activeElement;
     if (!main || (active !== main && main.contains(active)) || document.querySelector("dialog:modal")) return;

@@ -2,8 +2,9 @@ import { subscribe } from "../core/event-bus";
 import { recordVisit } from "../core/frecency";
 import { ChannelType, type Id } from "../core/model/types";
 import { parseStringRecord, persisted } from "../core/persisted";
-import { type Route, routePath } from "../core/routes";
+import { isInboxPath, type Route, routePath } from "../core/routes";
 import { client } from "../core/start";
+import { currentPath } from "../ui/router";
 
 /** The channel that was open last in each guild, and the guild under "guild"; "@me" stands for direct messages. */
 const visited = persisted<Readonly<Record<string, string>>>("visited", {}, parseStringRecord);
@@ -23,7 +24,7 @@ export function lastVisitedPath(): string {
 
 export function rememberRoute(route: Route): void {
   lastPath = routePath(route);
-  if (route.at !== "channel" || !route.channel) return;
+  if (route.at !== "channel" || !route.channel || route.isInbox) return;
   recordVisit(route.channel);
   if (route.guild) recordVisit(route.guild);
   const guild = route.guild ?? "@me";
@@ -59,8 +60,9 @@ export function homePath(): string | undefined {
   return routePath({ at: "channel", guild: first, ...(channel ? { channel } : {}) });
 }
 
-/** Where a phone's back arrow and swipe lead: from a thread to its channel, and otherwise to the list. */
+/** Where a phone's back arrow and swipe lead: within the inbox to its list, from a thread to its channel, and otherwise to the list. */
 export function backRoute(guild: Id | null, from: Id | undefined): Route {
+  if (isInboxPath(currentPath.get())) return { at: "channel", guild: null, isInbox: true };
   const { thread_metadata, parent_id } = client.store.channels.peek(from ?? "") ?? {};
   return { at: "channel", guild, ...(thread_metadata && parent_id && { channel: parent_id }) };
 }

@@ -29,6 +29,10 @@ const Friends = lazy(() => import("./lazy").then((module) => module.Friends));
 const MessageRequests = lazy(() => import("./lazy").then((module) => module.MessageRequests));
 const UserPage = lazy(() => import("./lazy").then((module) => module.UserPage));
 const ThreadPanel = lazy(() => import("./lazy").then((module) => module.ThreadPanel));
+const loadInbox = () => import("../features/inbox/inbox");
+const InboxList = lazy(() => loadInbox().then((module) => module.InboxList));
+const InboxBar = lazy(() => loadInbox().then((module) => module.InboxBar));
+const InboxStart = lazy(() => loadInbox().then((module) => module.InboxStart));
 const Swipes = lazy(() => firstPaint.then(() => import("./swipes")).then((module) => module.Swipes));
 const MemberList = lazy(() =>
   firstPaint.then(() => import("../features/members/members")).then((module) => module.MemberList),
@@ -44,6 +48,7 @@ const direct = routePath({ at: "channel", guild: null });
 export function Layout({ route }: { route: Route }) {
   const t = useStrings(appStrings);
   const guild = route.at === "channel" ? route.guild : route.at === "nowhere" ? undefined : null;
+  const isInbox = route.at === "channel" && route.isInbox;
   const hasRoom = useMediaQuery(roomyScreen);
   const isCoarse = useMediaQuery("(any-pointer: coarse)");
   const thread = route.at === "channel" ? route.thread : undefined;
@@ -56,8 +61,8 @@ export function Layout({ route }: { route: Route }) {
   const aside = useValue(() => panel.get(), []);
   const isGated = useValue(() => client.store.isAgeGated(client.store.channels.get(channel ?? "")), [channel]);
   const showsThread = thread && hasRoom && isMember && !aside && !isGated;
-  // A call needs the width, so there the members show only on request.
-  const mayDock = useValue(() => !callLayout.get(), []) && hasRoom;
+  // A call and the inbox need the width, so there the members show only on request.
+  const mayDock = useValue(() => !callLayout.get(), []) && hasRoom && !isInbox;
   const showsMembers =
     !aside && !showsThread && Boolean(guild && channel && isMember) && (mayDock ? isDocked : isOverlaid);
   const isEmpty = useValue(
@@ -68,7 +73,7 @@ export function Layout({ route }: { route: Route }) {
     [],
   );
   const isChannel = route.at === "channel" && channel !== undefined && isMember;
-  const showsList = route.at === "channel" && !channel && !isEmpty;
+  const showsList = route.at === "channel" && !channel && (isInbox || !isEmpty);
 
   useEffect(() => rememberRoute(route), [route]);
   // Where both stand side by side, a community opens with a channel.
@@ -104,24 +109,28 @@ export function Layout({ route }: { route: Route }) {
       className="app"
       data-open={showsList ? "list" : "page"}
       data-panel={aside || showsThread ? "" : undefined}
+      data-inbox={isInbox}
       data-people={showsMembers ? "" : undefined}
     >
       <a className="skip" href="#page">
         {t.skip}
       </a>
-      <GuildRail open={guild} />
-      <Sidebar guild={guild} channel={channel} at={route.at} isPage={showsList && !isWide} />
+      <GuildRail open={isInbox ? undefined : guild} />
+      <Sidebar guild={guild} channel={channel} at={isInbox ? "inbox" : route.at} isPage={showsList && !isWide} />
       <main className="page" id="page" tabIndex={-1}>
         <Boundary of={`${guild} ${channel} ${route.at}`} fallback={<div className="page-waits" aria-busy="true" />}>
           {/* In a channel they stand below its name. */}
           {!isChannel && <Banners />}
           {isChannel ? (
             <ChannelPage
+              key={String(isInbox)}
               guild={route.guild}
               channel={channel}
               message={route.message}
               members={guild ? { isOpen: showsMembers, toggle } : undefined}
             />
+          ) : isInbox && !channel ? (
+            <InboxStart />
           ) : route.at === "friends" || (guild === null && route.at === "channel" && !isEmpty) ? (
             <Friends back={direct} />
           ) : route.at === "message-requests" ? (
@@ -133,6 +142,7 @@ export function Layout({ route }: { route: Route }) {
           ) : (
             <NotFound guild={guild} />
           )}
+          {isInbox && channel && <InboxBar guild={route.guild} channel={channel} message={route.message} />}
         </Boundary>
       </main>
       {aside && <Boundary>{aside}</Boundary>}
@@ -158,7 +168,7 @@ export function Layout({ route }: { route: Route }) {
 interface SidebarProps {
   guild: Id | null | undefined;
   channel: Id | undefined;
-  at: Route["at"];
+  at: Route["at"] | "inbox";
   /** On a phone the list is the page. */
   isPage: boolean;
 }
@@ -171,10 +181,12 @@ function Sidebar({ guild, channel, at, isPage }: SidebarProps) {
       className="side"
       role={isPage ? "main" : undefined}
       tabIndex={isPage ? -1 : undefined}
-      aria-label={name ?? t.messages}
+      aria-label={at === "inbox" ? t.inbox : (name ?? t.messages)}
     >
       <Boundary of={guild ?? ""}>
-        {guild && name !== undefined ? (
+        {at === "inbox" ? (
+          <InboxList />
+        ) : guild && name !== undefined ? (
           <>
             <GuildHeader guild={guild} isPage={isPage} />
             <ChannelList guild={guild} open={channel} isPage={isPage} />

@@ -66,7 +66,9 @@ function starterFor({ route, showsList, showsMembers, setMembers }: SwipesProps)
     if (route.at !== "channel" || (showsMembers && overlaysMembers)) return;
     if (showsList) {
       const channel = lastChannel(guild);
-      return isPhone && channel ? slide("away", ".side", goTo({ at: "channel", guild, channel })) : undefined;
+      return isPhone && channel && !route.isInbox
+        ? slide("away", ".side", goTo({ at: "channel", guild, channel }))
+        : undefined;
     }
     const hasMembers = guild && route.channel && overlaysMembers && target.closest("main");
     const isAtEdge = (isMirrored ? start.x : innerWidth - start.x) < edgeWidth;

@@ -48,7 +48,7 @@ export interface Client {
   readonly histories: Histories;
   /** Messages, edits, reactions and files on their way out, also those written offline. */
   readonly outbox: Outbox;
-  readonly drafts: Pick<LocalDrafts, "get" | "set" | "has" | "size">;
+  readonly drafts: Pick<LocalDrafts, "get" | "set" | "has" | "size" | "channels">;
   /** Calls to the REST API; they fail with an `ApiError`. */
   readonly api: Api;
   /** Keeps the login's cookie fresh, for requests that do not go through `api`. */

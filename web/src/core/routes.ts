@@ -5,8 +5,8 @@ export type Route =
   | { at: "home" | "login" | "register" | "friends" | "message-requests" | "nowhere" }
   | { at: "invite"; code: string }
   | LinkRoute
-  /** `guild: null`: direct messages. Without a channel: the list of them. `thread` is open beside the channel. */
-  | { at: "channel"; guild: Id | null; channel?: Id; message?: Id; thread?: Id }
+  /** `guild: null`: direct messages. Without a channel: the list of them. `thread` is open beside the channel. `isInbox`: the inbox is the list. */
+  | { at: "channel"; guild: Id | null; channel?: Id; message?: Id; thread?: Id; isInbox?: true }
   | { at: "settings"; page?: string; item?: string }
   | { at: "guild-settings"; guild: Id; page?: string; item?: string }
   | { at: "person"; user: Id }
@@ -42,12 +42,15 @@ export function parseRoute(url: string): Route {
   if (first === "channels" && isId(second) && isId(third) && fourth === "threads" && isId(fifth) && length === 5) {
     return { at: "channel", guild: second, channel: third, thread: fifth };
   }
-  if (first === "channels" && (second === "@me" || isId(second)) && length <= 4) {
+  if (first === "inbox" && length === 1) return { at: "channel", guild: null, isInbox: true };
+  const isInbox = first === "inbox" && length > 2;
+  if ((first === "channels" || isInbox) && (second === "@me" || isId(second)) && length <= 4) {
     if (!parts.slice(2).every(isId)) return { at: "nowhere" };
     return {
       at: "channel",
       guild: second === "@me" ? null : second,
       ...omitUndefined({ channel: third, message: fourth }),
+      ...(isInbox && { isInbox }),
     };
   }
   if (first === "settings" && length <= 3) return { at: "settings", ...omitUndefined({ page: second, item: third }) };
@@ -80,8 +83,8 @@ export function routePath(route: Route): string {
       return joinPath(route.at, route.guild);
     case "channel":
       return joinPath(
-        "channels",
-        route.guild ?? "@me",
+        route.isInbox ? "inbox" : "channels",
+        route.isInbox && !route.channel ? undefined : (route.guild ?? "@me"),
         route.channel,
         route.thread ? "threads" : route.message,
         route.thread,
@@ -97,6 +100,10 @@ export function routePath(route: Route): string {
     case "home-login":
       return "/login/home";
   }
+}
+
+export function isInboxPath(url: string): boolean {
+  return "isInbox" in parseRoute(url);
 }
 
 /** The path of a channel, or of a message in it. */

@@ -18,6 +18,8 @@ export const shortcuts = {
   mute: "Ctrl+Shift+M",
   deafen: "Ctrl+Shift+D",
   close: "Escape",
+  inboxRead: "Escape",
+  inboxUndo: "Ctrl+Z",
 
   // From here on, the list has the heading "Messages".
   send: "Enter",

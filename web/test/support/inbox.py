@@ -1,6 +1,13 @@
-"""Two people, one of whom mentions the other."""
+"""Two people, one of whom mentions the other, and the inbox."""
+
+from playwright.sync_api import Locator, Page
 
 from .guilds import join, make_guild
+
+
+def inbox_of(page: Page) -> Locator:
+    """The inbox's tabs and lists."""
+    return page.locator(".inbox")
 
 
 def club(server, people, **options):

@@ -187,8 +187,8 @@ export class ChannelHistories implements Histories {
     this.#ack(channel, isNews ? read : (state?.last_message_id ?? read));
   }
 
-  cancelAck(channel: Id): void {
-    this.#readAcks.cancel(channel);
+  cancelAck(channel: Id): Promise<unknown> {
+    return this.#readAcks.cancel(channel);
   }
 
   markAllRead(channels: readonly Id[]): void {

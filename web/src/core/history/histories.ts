@@ -39,8 +39,8 @@ export interface Histories {
   patch(message: Message, fields: Fields<Message>): Patch<Message>;
   /** Removes a message that only this person sees. */
   dismiss(message: Message): void;
-  /** Drops the channel's ack that still waits, because it would undo Mark Unread. */
-  cancelAck(channel: Id): void;
+  /** Drops the channel's ack that still waits, because it would undo Mark Unread. Ends when none of its acks is under way. */
+  cancelAck(channel: Id): Promise<unknown>;
   /** Marks the channel as read up to this message. The server gets at most one ack a second. */
   markRead(channel: Id, message: Id): void;
   markAllRead(channels: readonly Id[]): void;

@@ -43,3 +43,14 @@ test("an ack that was cancelled in flight is not retried", async () => {
   acks.flush();
   assert.equal(tries, 1);
 });
+
+test("cancelling ends only when the ack in flight is answered", async () => {
+  const order: string[] = [];
+  const ack = () => new Promise((resolve) => setTimeout(() => resolve(order.push("answered"))));
+  const acks = new ReadAcks({ ack } as unknown as HistoryRequests);
+  acks.mark("1", "9");
+  await acks.cancel("2").then(() => order.push("other"));
+  await acks.cancel("1").then(() => order.push("cancelled"));
+  acks.flush();
+  assert.deepEqual(order, ["other", "answered", "cancelled"]);
+});

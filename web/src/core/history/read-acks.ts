@@ -9,8 +9,8 @@ const throttleMs = 1000;
 export class ReadAcks {
   readonly #requests: HistoryRequests;
   readonly #pending = new Map<Id, Id>();
-  /** The acks of each request that has no response yet. */
-  readonly #inFlight = new Set<Map<Id, Id>>();
+  /** The requests that have no response yet, by their acks. */
+  readonly #inFlight = new Map<Map<Id, Id>, Promise<unknown>>();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(requests: HistoryRequests) {
@@ -21,12 +21,14 @@ export class ReadAcks {
     if (this.#queue(channel, message) && this.#timer === undefined) this.flush();
   }
 
-  cancel(channel: Id): void {
-    for (const marks of [this.#pending, ...this.#inFlight]) marks.delete(channel);
+  /** Drops the channel's ack. Ends when one that has been sent already is answered. */
+  cancel(channel: Id): Promise<unknown> {
+    this.#pending.delete(channel);
+    return Promise.allSettled([...this.#inFlight].map(([marks, request]) => marks.delete(channel) && request));
   }
 
   clear(): void {
-    for (const marks of [this.#pending, ...this.#inFlight]) marks.clear();
+    for (const marks of [this.#pending, ...this.#inFlight.keys()]) marks.clear();
   }
 
   #queue(channel: Id, message: Id): boolean {
@@ -49,9 +51,10 @@ export class ReadAcks {
 
   async #send(marks: [Id, Id][]): Promise<void> {
     const wanted = new Map(marks);
-    this.#inFlight.add(wanted);
     try {
-      await this.#requests.ack(marks);
+      const request = this.#requests.ack(marks);
+      this.#inFlight.set(wanted, request);
+      await request;
     } catch (error) {
       // The server keeps no ack that it could not store.
       if (!(error instanceof ApiError) || (error.status !== 0 && error.status < 500 && error.status !== 429)) return;

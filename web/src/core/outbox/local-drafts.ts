@@ -33,6 +33,11 @@ export class LocalDrafts {
     return this.#drafts.get(channel) !== undefined;
   }
 
+  /** The channels that have a draft. */
+  channels(): Id[] {
+    return [...this.#drafts.entries()].map(([channel]) => channel);
+  }
+
   get size(): number {
     return this.#drafts.size;
   }

@@ -8,6 +8,7 @@ import { firstPaint } from "../../core/page/first-paint";
 import { parseStringList, persisted } from "../../core/persisted";
 import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
+import { isFavorite } from "../../core/store/favorites";
 import { isMuteActive } from "../../core/store/muting";
 import { Badge } from "../../ui/badge";
 import { Boundary, lazy } from "../../ui/boundary";
@@ -50,13 +51,15 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
   const openParent = useValue(() => client.store.channels.get(open ?? "")?.parent_id, [open]);
   const [element, setElement] = useState<HTMLElement | null>(null);
   const revealed = hidden.find(({ id }) => id === open || id === openParent);
+  const favorites = useValue(() => list.filter(({ id }) => isFavorite(client.store.settings.get(), id)), [list]);
   const groups = useMemo(
     () =>
       groupByCategory(
         list,
+        favorites,
         hidden.filter((channel) => channel !== revealed),
       ),
-    [list, hidden, revealed],
+    [list, favorites, hidden, revealed],
   );
 
   return (
@@ -68,12 +71,12 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
         </Slot>
         {groups.map((group) => (
           <Category
-            key={group.category?.id ?? ""}
+            key={group.category?.id ?? String(group.isFavorites)}
             guild={guild}
             group={group}
             open={group.channels.some(({ id }) => id === open || id === openParent) ? open : undefined}
             isPage={isPage}
-            item={canManage ? item : undefined}
+            item={canManage && !group.isFavorites ? item : undefined}
           />
         ))}
         {isHere && list.every(({ type }) => type === ChannelType.category) && (
@@ -103,15 +106,18 @@ interface CategoryProps {
   item: SortableItem | undefined;
 }
 
-const Category = memo(function Category({ guild, group: { category, channels }, open, isPage, item }: CategoryProps) {
+const Category = memo(function Category({ guild, group, open, isPage, item }: CategoryProps) {
+  const { category, channels, isFavorites } = group;
   const t = useStrings(channelListStrings);
   const isCollapsed = useValue(() => category !== undefined && collapsed.get().includes(category.id), [category]);
   const openParent = useValue(() => client.store.channels.get(open ?? "")?.parent_id, [open]);
   return (
     <section
-      aria-label={category?.name ?? undefined}
+      className={isFavorites && "channels-favorites"}
+      aria-label={isFavorites ? t.favorites : (category?.name ?? undefined)}
       style={{ "--rows": isCollapsed ? 0 : channels.length } as CSSProperties}
     >
+      {isFavorites && <h3 aria-level={isPage ? 2 : undefined}>{t.favorites}</h3>}
       {category && (
         <h3 aria-level={isPage ? 2 : undefined} {...item?.(category.id)} {...menuOf(category.id)}>
           <button type="button" aria-expanded={!isCollapsed} onClick={() => setCollapsed(category.id, !isCollapsed)}>
@@ -221,6 +227,7 @@ const ChannelLink = memo(function ChannelLink({ channel, isOpen, isCollapsed }: 
 interface Group {
   category: Channel | undefined;
   channels: Channel[];
+  isFavorites?: true;
 }
 
 /** A hidden channel still shows while it or one of its threads has a mention, or is open. */
@@ -233,12 +240,15 @@ function isLeftOut(channel: Channel): boolean {
   return isHidden && ![channel, ...store.threadsOf(channel.id)].some(calls);
 }
 
-/** A category goes with the last of its channels that is hidden. */
-function groupByCategory(list: readonly Channel[], hidden: readonly Channel[]): Group[] {
-  const groups: Group[] = [{ category: undefined, channels: [] }];
+/** The favorites stand first, outside their categories. A category goes with the last of its channels that is hidden. */
+function groupByCategory(list: readonly Channel[], favorites: readonly Channel[], hidden: readonly Channel[]): Group[] {
+  const groups: Group[] = [
+    { category: undefined, channels: [], isFavorites: true },
+    { category: undefined, channels: [] },
+  ];
   for (const channel of list) {
     if (channel.type === ChannelType.category) groups.push({ category: channel, channels: [] });
-    else if (!hidden.includes(channel)) groups.at(-1)?.channels.push(channel);
+    else if (!hidden.includes(channel)) groups.at(favorites.includes(channel) ? 0 : -1)?.channels.push(channel);
   }
   return groups.filter(
     ({ category, channels }) =>

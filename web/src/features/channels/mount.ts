@@ -1,10 +1,11 @@
 import { ageGateStrings } from "strings/ageGate";
 import { channelStrings } from "strings/channel";
 import { sidebarStrings } from "strings/sidebar";
-import { saveGuildSettings } from "../../core/actions";
+import { saveGuildSettings, saveSettings } from "../../core/actions";
 import { getStrings } from "../../core/i18n/strings";
-import type { GuildSettings } from "../../core/model/types";
+import { ChannelType, type GuildSettings } from "../../core/model/types";
 import { client } from "../../core/start";
+import { favoriteKey, isFavorite } from "../../core/store/favorites";
 import { tryOrToast } from "../../ui/toast";
 import { contribute } from "../slots/slots";
 
@@ -26,4 +27,13 @@ contribute("guild-menu", ({ guild }) => {
       run: () => save({ age_confirmed: false }),
     },
   ];
+});
+
+contribute("channel-menu", ({ channel: id, guild }) => {
+  const channel = client.store.channels.get(id);
+  if (!guild || !channel || channel.thread_metadata || channel.type === ChannelType.category) return [];
+  const t = getStrings(channelStrings);
+  const isOn = isFavorite(client.store.settings.get(), id);
+  const save = () => saveSettings({ [favoriteKey(id)]: isOn ? null : true });
+  return [{ label: isOn ? t.unfavorite : t.favorite, icon: "star", run: () => tryOrToast(t.notKept, save) }];
 });

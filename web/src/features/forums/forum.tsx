@@ -8,7 +8,7 @@ import { useValue } from "../../ui/value";
 import { ReadOnlyNotice } from "../composer/composer";
 import { readOnlyReason } from "../composer/restrictions";
 import { useWatch } from "../message-card/use-watch";
-import { isPageFocused } from "../messages/channel-session";
+import { isReading } from "../messages/channel-session";
 import { NewPost } from "./new-post";
 import { Posts } from "./posts";
 import { Filters, SearchBar } from "./toolbar";
@@ -76,7 +76,7 @@ function channelRoute() {
 function useMarkRead(forum: Id): void {
   const newest = useValue(() => client.isSynced.get() && client.store.lastMessage(forum), [forum]);
   useEffect(() => {
-    const mark = () => newest && isPageFocused() && client.histories.markRead(forum, newest);
+    const mark = () => newest && isReading() && client.histories.markRead(forum, newest);
     mark();
     addEventListener("focus", mark);
     return () => removeEventListener("focus", mark);

@@ -6,12 +6,14 @@ import { addErrorMessages } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
 import { summaryOf } from "../../core/model/summary";
 import { type Id, isUserMessage } from "../../core/model/types";
+import { isInboxPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Badge } from "../../ui/badge";
 import { lazy } from "../../ui/boundary";
 import { IconButton } from "../../ui/button";
 import { openDialog } from "../../ui/dialog-host";
 import { Icon } from "../../ui/icon";
+import { currentPath, navigate } from "../../ui/router";
 import { isForPage, isShortcut, shortcuts } from "../../ui/shortcuts";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
@@ -19,15 +21,20 @@ import { excerpt } from "../markdown/excerpt";
 import { namesIn } from "../markdown/names";
 import { contribute, mount } from "../slots/slots";
 import { announce, dueCount, withdraw } from "./reminders";
-import { icons, inboxAnchor, isBookmarked, openTab, setBookmark } from "./state";
+import { closeInbox, icons, inboxPath, isBookmarked, openedFrom, openTab, setBookmark } from "./state";
 
-const Inbox = lazy(async () => (await import("./inbox")).Inbox);
 const RemindDialog = lazy(async () => (await import("./remind-dialog")).RemindDialog);
 
-/** Without a button, it opens where the header's would be. */
-function toggle(button?: Element): void {
-  if (!inboxAnchor.get() && dueCount() > 0) openTab.set("reminders");
-  inboxAnchor.update((now) => (now ? undefined : (button ?? { x: innerWidth, y: 48 })));
+const isOpen = () => isInboxPath(currentPath.get());
+
+function toggle(): void {
+  if (isOpen()) {
+    closeInbox();
+    return;
+  }
+  if (dueCount() > 0) openTab.set("saved");
+  openedFrom.set(currentPath.get());
+  navigate(inboxPath);
 }
 
 /** The number of due reminders, and the name of a button that shows it. */
@@ -41,14 +48,7 @@ function useDue(): [number, string] {
 function HeaderButton() {
   const [due, label] = useDue();
   return (
-    <IconButton
-      icon={icons.inbox}
-      className="inbox-button"
-      label={label}
-      shortcut={shortcuts.inbox}
-      aria-expanded={useValue(() => inboxAnchor.get() !== undefined, [])}
-      onClick={(event) => toggle(event.currentTarget)}
-    >
+    <IconButton icon={icons.inbox} className="inbox-button" label={label} shortcut={shortcuts.inbox} onClick={toggle}>
       <Badge of={due} />
     </IconButton>
   );
@@ -58,13 +58,7 @@ function HeaderButton() {
 function SidebarButton() {
   const [due, label] = useDue();
   return (
-    <button
-      type="button"
-      className="inbox-row"
-      aria-label={label}
-      aria-haspopup="dialog"
-      onClick={(event) => toggle(event.currentTarget)}
-    >
+    <button type="button" className="inbox-row" aria-label={label} onClick={toggle}>
       <Icon name={icons.inbox} />
       {useStrings(inboxEntryStrings).inbox}
       <Badge of={due} />
@@ -82,11 +76,12 @@ function BookmarkMark() {
 }
 
 mount("message", BookmarkMark, ({ message }) => isBookmarked(message.id));
-mount("header", HeaderButton);
-mount("side", SidebarButton);
-mount("over", Inbox, () => inboxAnchor.get());
+mount("header", HeaderButton, () => !isOpen());
+mount("side", SidebarButton, () => !isOpen());
 
-contribute("own-menu", () => [{ label: getStrings(inboxEntryStrings).inbox, icon: icons.inbox, run: () => toggle() }]);
+contribute("own-menu", () => [
+  !isOpen() && { label: getStrings(inboxEntryStrings).inbox, icon: icons.inbox, run: toggle },
+]);
 contribute("message-menu", ({ message, guild }) => {
   const t = getStrings(inboxEntryStrings);
   const isOn = isBookmarked(message.id);
@@ -110,7 +105,7 @@ document.addEventListener("keydown", (event) => {
 subscribe({
   REMINDER_CREATE: ({ id }: { id: Id }) => announce(id),
   REMINDER_DELETE: ({ id }: { id: Id }) => withdraw(id),
-  LOGGED_OUT: () => inboxAnchor.set(undefined),
+  LOGGED_OUT: () => openedFrom.set("/"),
 });
 
 addErrorMessages(inboxReasonsStrings);

@@ -15,10 +15,11 @@ import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useChannel } from "../message-card/card";
+import { conversationPath } from "./navigation";
 import { RemindDialog } from "./remind-dialog";
 import { dueQuery, textOfReminder, upcomingQuery } from "./reminders";
+import { RowLink } from "./row";
 import { accessEvents } from "./sources";
-import { leaveInbox } from "./state";
 
 function refreshReminders(): void {
   for (const query of [dueQuery, upcomingQuery]) query.invalidate();
@@ -45,8 +46,8 @@ export function ReminderList() {
   return (
     <div ref={element} className="inbox-list" tabIndex={-1}>
       {sections.map(({ title, isDue, reminders }) => (
-        <section key={title} className="inbox-reminders" aria-label={title}>
-          <h3>{title}</h3>
+        <section key={title} aria-label={title}>
+          <h2>{title}</h2>
           <ol>
             {reminders.map((reminder) => (
               <Row key={reminder.id} reminder={reminder} isDue={isDue} onRemove={keepFocus} />
@@ -70,7 +71,6 @@ export function ReminderList() {
 function Row({ reminder, isDue, onRemove }: { reminder: Reminder; isDue: boolean; onRemove(): void }) {
   const t = useStrings(reminderStrings);
   const kinds = useStrings(reminderEntryStrings);
-  const { jump } = useStrings(inboxStrings);
   const { id, type, channel_id, due_at } = reminder;
   const channel = useChannel(type === "message" ? (channel_id ?? undefined) : undefined);
   const place = useValue(() => channel && (channel.guild_id ? "#" : "") + client.store.titleOf(channel), [channel]);
@@ -85,25 +85,32 @@ function Row({ reminder, isDue, onRemove }: { reminder: Reminder; isDue: boolean
     openDialog((close) => (
       <RemindDialog channel={channel} message={id} quote={text} initial={isDue ? undefined : time} onClose={close} />
     ));
+  const name = (
+    <>
+      <b dir="auto">{place ?? kinds[type]}</b>{" "}
+      <small>
+        <time dateTime={due_at}>{formatDateTime(time)}</time>
+      </small>
+    </>
+  );
   return (
-    <li>
+    <li className="inbox-item">
       <div className="inbox-place">
-        <p>
-          <b dir="auto">{place ?? kinds[type]}</b>
-          <small>
-            <time dateTime={due_at}>{formatDateTime(time)}</time>
-          </small>
-        </p>
-        <Link className="button quiet" to={reminderPath(reminder)} onClick={leaveInbox}>
-          {jump}
-        </Link>
+        {type === "message" && channel_id ? (
+          <RowLink to={conversationPath({ id: channel_id, guild_id: reminder.guild_id }, id)}>{name}</RowLink>
+        ) : (
+          <Link className="inbox-link" to={reminderPath(reminder)}>
+            {name}
+          </Link>
+        )}
         {type === "message" && channel_id && (
           <IconButton icon="clock" label={isDue ? t.snooze : t.move} onClick={() => move(channel_id)} />
         )}
         <IconButton icon={isDue ? "check" : "close"} label={isDue ? t.done : t.remove} onClick={remove} />
       </div>
-      <p className="inbox-reminder" dir="auto">
-        {type !== "scheduled_message" && <b>{reminder.title}</b>} {text}
+      <p className="inbox-text" dir="auto">
+        {type !== "scheduled_message" && <b>{`${reminder.title} `}</b>}
+        {text}
       </p>
     </li>
   );

@@ -1,128 +1,144 @@
-import { useState } from "react";
+import { memo, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { inboxStrings } from "strings/inbox";
-import { errorMessage } from "../../core/i18n/error-messages";
+import { railStrings } from "strings/rail";
 import { compareIds } from "../../core/model/ids";
-import { type Channel, isForum, isUserMessage } from "../../core/model/types";
-import { conversationName } from "../../core/query/plugin-bots";
+import { summaryOf } from "../../core/model/summary";
+import { type Channel, isByWebhook, isForum, type Message, RelationshipType } from "../../core/model/types";
 import { declareQuery } from "../../core/query/query";
-import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
+import { shownMessage } from "../../core/store/shown-message";
 import { Badge } from "../../ui/badge";
 import { Button, IconButton } from "../../ui/button";
-import { askToConfirm } from "../../ui/confirm-button";
-import { Link } from "../../ui/link";
+import { useMediaQuery, wideScreen } from "../../ui/media";
 import { useQuery } from "../../ui/query";
+import { shortcuts } from "../../ui/shortcuts";
 import { useStrings } from "../../ui/strings";
+import { tooltip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
-import { MessageCard } from "../message-card/card";
+import { excerpt } from "../markdown/excerpt";
+import { namesIn } from "../markdown/names";
 import { useWatch } from "../message-card/use-watch";
-import { leaveInbox } from "./state";
+import { conversationPath, openChannel, showPath } from "./navigation";
+import { PlaceName, RowLink } from "./row";
+import { confirmMarkAllRead, holdRow, markRead, undoMarkRead, undoSteps, unreadGroups } from "./triage";
 
-/** Each channel's preview is a request to the server. */
-const pageSize = 10;
-const previewSize = 3;
+/** A row counts its unread messages up to here. */
+const maxCount = 20;
 
 const previewQuery = declareQuery("/channels/{}/messages", {
   events: ["MESSAGE_UPDATE", "MESSAGE_DELETE", "MESSAGE_DELETE_BULK"],
   eventsIf: {
-    MESSAGE_CREATE: ({ channel_id }, [channel], shown = []) => channel_id === channel && shown.length <= previewSize,
+    MESSAGE_CREATE: ({ channel_id }, [channel], shown = []) => channel_id === channel && shown.length <= maxCount,
   },
-  // Nothing keeps it current while the inbox is closed.
+  // Nothing keeps it current while its row is out of view.
   isPerView: true,
 });
 
-/** In the order of the sidebars, those with mentions first. Muted and hidden channels count only with a mention. */
-function unreadChannels(): Channel[] {
-  const { store } = client;
-  const all = [...store.directChannels(), ...store.guildOrder.get().flatMap((guild) => store.channelsOf(guild))]
-    .flatMap((one) => [one, ...store.followedThreads(one.id)])
-    .filter(({ id }) => store.unread({ channel: id }).unread);
-  const mentioned = all.filter(({ id }) => store.unread({ channel: id }).mentions > 0);
-  return [...new Set([...mentioned, ...all.filter((one) => !store.isMuted(one) && !store.isHidden(one))])];
-}
-
-/** The channels with unread messages, each with its first few. */
+/** The unread channels and threads of all communities. */
 export function Unreads() {
   const t = useStrings(inboxStrings);
-  const channels = useValue(unreadChannels, []);
-  const [count, setCount] = useState(pageSize);
-  const markAll = () =>
-    askToConfirm(t.markAllHint, {
-      title: t.markAllRead,
-      onConfirm: () => client.histories.markAllRead(channels.map(({ id }) => id)),
-    });
+  const groups = useValue(unreadGroups, []);
+  const open = useValue(openChannel, []);
+  const isKnown = useValue(() => client.store.channels.get(open ?? "") !== undefined, [open]);
+  useLayoutEffect(() => {
+    holdRow(open && isKnown ? client.store.channels.peek(open) : undefined);
+    return () => holdRow(undefined);
+  }, [open, isKnown]);
+  // Looking marks nothing as read here, so the first one may open unasked.
+  const opensFirst = useMediaQuery(wideScreen) && !open && groups.length > 0;
+  useEffect(() => {
+    const first = opensFirst && unreadGroups()[0]?.channels[0];
+    if (first) showPath(conversationPath(first));
+  }, [opensFirst]);
   return (
     <div className="inbox-list" tabIndex={-1}>
-      {channels.length > 1 && (
-        <div className="inbox-all">
-          <Button kind="quiet" onClick={markAll}>
+      <div className="inbox-all">
+        <UndoButton />
+        {groups.length > 0 && (
+          <Button kind="quiet" onClick={confirmMarkAllRead}>
             {t.markAllRead}
           </Button>
-        </div>
-      )}
-      <ol>
-        {channels.slice(0, count).map((channel) => (
-          <Row key={channel.id} channel={channel} />
-        ))}
-      </ol>
-      {channels.length === 0 && <output>{t.noUnreads}</output>}
-      {channels.length > count && (
-        <Button kind="plain" onClick={() => setCount(count + pageSize)}>
-          {t.more}
-        </Button>
-      )}
+        )}
+      </div>
+      {groups.map(({ group, channels }) => (
+        <section key={group} aria-label={t[group]}>
+          <h2>
+            {t[group]} <span>{channels.length}</span>
+          </h2>
+          <ol>
+            {channels.map((channel) => (
+              <Row key={channel.id} channel={channel} />
+            ))}
+          </ol>
+        </section>
+      ))}
+      {groups.length === 0 && <output>{t.noUnreads}</output>}
     </div>
   );
 }
 
-function Row({ channel }: { channel: Channel }) {
+export function UndoButton({ className }: { className?: string }) {
   const t = useStrings(inboxStrings);
-  const { store } = client;
-  const { id, guild_id: guild } = channel;
-  const name = useValue(() => (guild ? "#" : "") + conversationName(channel), [channel, guild]);
-  const guildName = useValue(() => guild && store.guilds.get(guild)?.name, [guild]);
-  const mentions = useValue(() => store.unread({ channel: id }).mentions, [id]);
-  const hasPreview = useValue(() => !isForum(channel) && !store.isAgeGated(channel), [channel]);
-  return (
-    <li>
-      <div className="inbox-place">
-        <p>
-          <b dir="auto">{name}</b>
-          <small dir="auto">{guildName}</small>
-        </p>
-        <Badge of={mentions} />
-        <Link className="button quiet" to={channelPath(channel)} onClick={leaveInbox}>
-          {t.jump}
-        </Link>
-        <IconButton icon="check" label={t.markRead} onClick={() => client.histories.markAllRead([id])} />
-      </div>
-      {hasPreview && <Preview channel={channel} />}
-    </li>
-  );
+  return useValue(() => undoSteps.get().length > 0, []) ? (
+    <Button kind="quiet" className={className} {...tooltip(t.undo, shortcuts.inboxUndo)} onClick={undoMarkRead}>
+      {t.undo}
+    </Button>
+  ) : null;
 }
 
+const Row = memo(function Row({ channel }: { channel: Channel }) {
+  const t = useStrings(inboxStrings);
+  const rail = useStrings(railStrings);
+  const { store } = client;
+  const { id } = channel;
+  const { unread, mentions } = useValue(() => store.unread({ channel: id }), [id]);
+  const hasPreview = useValue(() => !isForum(channel) && !store.isAgeGated(channel), [channel]);
+  // Each preview is a request, so only the rows in view have one.
+  const element = useRef<HTMLLIElement>(null);
+  const [isInView, setInView] = useState(false);
+  useEffect(() => {
+    const observer = new IntersectionObserver((entries) => setInView(entries.at(-1)?.isIntersecting ?? false));
+    if (element.current) observer.observe(element.current);
+    return () => observer.disconnect();
+  }, []);
+  return (
+    <li ref={element} className="inbox-item inbox-unread">
+      <RowLink to={conversationPath(channel)}>
+        <PlaceName channel={channel} />
+        {mentions > 0 && <span className="hidden">, {rail.mentions(mentions)}</span>}
+      </RowLink>
+      <Badge of={mentions} />
+      <IconButton icon="check" label={t.markRead} onClick={() => markRead([id])} />
+      {unread && hasPreview && isInView && <Preview channel={channel} />}
+    </li>
+  );
+});
+
+/** The number of unread messages, and the first of them in one line. */
 function Preview({ channel }: { channel: Channel }) {
   const t = useStrings(inboxStrings);
   const { id } = channel;
   useWatch(id);
   const after = useValue(() => client.store.readUpTo(id) ?? "0", [id]);
-  const { data, error } = useQuery(previewQuery(id, { after, limit: previewSize + 1 }));
-  const hasMore = (data?.length ?? 0) > previewSize;
-  if (error) return <p>{errorMessage(error)}</p>;
-  const messages = (data ?? [])
-    .filter(isUserMessage)
-    .sort((a, b) => compareIds(a.id, b.id))
-    .slice(0, previewSize);
+  // After a failure the row stays without it, and its conversation shows the error.
+  const { data, error } = useQuery(previewQuery(id, { after, limit: maxCount + 1 }));
+  const line = useValue(() => firstLine(data ?? [], channel), [data, channel]);
+  if (error || !data?.length) return null;
   return (
-    <div className="inbox-preview">
-      {messages.map((message) => (
-        <MessageCard key={message.id} message={message} guild={channel.guild_id} />
-      ))}
-      {hasMore && (
-        <Link to={channelPath(channel)} onClick={leaveInbox}>
-          {t.moreUnread}
-        </Link>
-      )}
-    </div>
+    <p className="inbox-preview">
+      <span dir="auto">{line}</span>
+      <small>{data.length > maxCount ? t.manyNew(maxCount) : t.new(data.length)}</small>
+    </p>
   );
+}
+
+function firstLine(messages: readonly Message[], { guild_id: guild }: Channel): string {
+  const { store } = client;
+  for (const message of [...messages].sort((a, b) => compareIds(a.id, b.id))) {
+    if (message.redacted || store.relationships.get(message.author.id)?.type === RelationshipType.blocked) continue;
+    const text = excerpt(summaryOf(shownMessage(store, message)), namesIn(guild));
+    const author = isByWebhook(message) ? message.author : store.displayUser(message.author, guild);
+    if (text) return `${author.global_name || author.username}: ${text}`;
+  }
+  return "";
 }

@@ -1,8 +1,8 @@
 import { useState } from "react";
 import { messageStrings } from "strings/message";
 import { messageMenuStrings } from "strings/messageMenu";
-import { change } from "../../core/actions";
 import { getStrings } from "../../core/i18n/strings";
+import { markUnread } from "../../core/mark-unread";
 import { summaryOf } from "../../core/model/summary";
 import { isUserMessage, type Message, MessageType } from "../../core/model/types";
 import { showOverlay } from "../../core/overlays";
@@ -206,7 +206,7 @@ function MessageMenu({
       run: () => copyToClipboard(message.content, t.copied),
     },
     { label: t.copyLink, icon: "link", run: () => copyToClipboard(link(), t.copied) },
-    { label: t.unread, icon: "bell", run: () => markUnread(message, context) },
+    { label: t.unread, icon: "bell", run: () => markUnreadFrom(message, context) },
     {
       label: t.toDay,
       icon: "clock",
@@ -251,16 +251,10 @@ function MessageMenu({
 }
 
 /** Sets the read state to just before the message. */
-function markUnread(message: Message, context: ChannelContextValue): void {
+function markUnreadFrom(message: Message, context: ChannelContextValue): void {
   context.markUnread(message.id);
   const before = String(BigInt(message.id) - 1n);
-  const path = `/channels/${message.channel_id}/messages/${before}/ack` as const;
-  const unread = { last_message_id: before, mention_count: 0 };
-  const patch = client.store.readStates.patch(message.channel_id, unread, { last_message_id: null, mention_count: 0 });
-  tryOrToast(getStrings(messageMenuStrings).notMarked, () => {
-    client.histories.cancelAck(message.channel_id);
-    return change([patch], () => client.api.post(path, { manual: true }));
-  });
+  tryOrToast(getStrings(messageMenuStrings).notMarked, () => markUnread(message.channel_id, before));
 }
 
 export function confirmDelete(message: Message): void {

@@ -5,9 +5,11 @@ import { compareIds, isAfter } from "../../core/model/ids";
 import { Permission } from "../../core/model/permissions";
 import { type Id, isPost, type Message } from "../../core/model/types";
 import { Cell, Computed } from "../../core/reactive";
+import { isInboxPath } from "../../core/routes";
 import { client } from "../../core/start";
 import type { ListHandle } from "../../ui/list/list";
 import type { ScrollAnchor, ScrollTarget, Viewport } from "../../ui/list/scroll-position";
+import { currentPath } from "../../ui/router";
 import { type Divider, firstAfter, nextDivider, ReadTracker } from "./read-tracker";
 import { messagesBefore, type Row, RowBuilder } from "./rows";
 import { saveAnchor, savedAnchor } from "./scroll-restoration";
@@ -156,7 +158,7 @@ export class ChannelSession {
       if (isNews && read && isAfter(last.id, read)) this.#onMissed(before, read);
       else this.updateReadState();
     } else if (isNews && before) {
-      const hasFocus = isPageFocused();
+      const hasFocus = isReading();
       const isSeen = hasFocus && this.#last?.viewport.atEnd === true;
       this.divider.update((divider) => nextDivider(divider, { last: before, upTo, isSeen, hasFocus }));
     }
@@ -207,7 +209,7 @@ export class ChannelSession {
     const first = messagesBefore(rows, viewport.first);
     const last = Math.min(ids.length, messagesBefore(rows, viewport.read + 1)) - 1;
     // The list may report missed messages before `onTimeline` has placed the divider.
-    if (isPageFocused() && !this.marked.get() && timeline.catchUps === this.#catchUps)
+    if (isReading() && !this.marked.get() && timeline.catchUps === this.#catchUps)
       this.#read({ ids, hasOlder: timeline.hasOlder, first, last }, viewport.atEnd);
     this.#updateUnread(timeline, ids, first, last, viewport);
   };
@@ -307,9 +309,9 @@ function covers({ messages, hasOlder, hasNewer }: Timeline, id: Id): boolean {
   return (!hasOlder || compareIds(first.id, id) <= 0) && (!hasNewer || compareIds(id, last.id) <= 0);
 }
 
-/** A background tab or an unfocused window marks nothing as read. */
-export function isPageFocused(): boolean {
-  return document.visibilityState === "visible" && document.hasFocus();
+/** Whether what is on the screen counts as read. It does not in a background tab, an unfocused window or the inbox. */
+export function isReading(): boolean {
+  return document.visibilityState === "visible" && document.hasFocus() && !isInboxPath(currentPath.get());
 }
 
 /** Whether the person sees only the messages that arrive while they look. */

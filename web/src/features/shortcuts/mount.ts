@@ -1,5 +1,6 @@
+import { listedChannels, listedGuilds, needsReading } from "../../core/channel-order";
 import { emit } from "../../core/event-bus";
-import { ChannelType, type Id } from "../../core/model/types";
+import type { Channel, Id } from "../../core/model/types";
 import { channelPath, parseRoute, routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { keepFocus } from "../../ui/keep-focus";
@@ -12,18 +13,9 @@ interface Here {
   readonly channel?: Id | undefined;
 }
 
-/** In the order of the list, with the threads that the person follows. */
-function channelsAround({ guild }: Here) {
-  const { store } = client;
-  return (guild ? store.channelsOf(guild) : store.directChannels())
-    .filter(({ type }) => type !== ChannelType.category)
-    .flatMap((one) => [one, ...store.followedThreads(one.id)]);
-}
-
 const isUnread = ({ id }: { id: Id }) => client.store.unread({ channel: id }).unread;
 
-function toChannel(here: Here, by: -1 | 1, predicate?: typeof isUnread): void {
-  const list = channelsAround(here);
+function toChannel(list: readonly Channel[], here: Here, by: -1 | 1, predicate?: typeof needsReading): void {
   const next = nextAfter(
     list,
     list.findIndex(({ id }) => id === here.channel),
@@ -33,8 +25,15 @@ function toChannel(here: Here, by: -1 | 1, predicate?: typeof isUnread): void {
   if (next) navigate(channelPath(next));
 }
 
+/** The channels of all communities, beginning with the open one's. */
+function allChannels({ guild }: Here): Channel[] {
+  const guilds = listedGuilds();
+  const index = guilds.indexOf(guild);
+  return [...guilds.slice(index), ...guilds.slice(0, index)].flatMap(listedChannels);
+}
+
 function toGuild({ guild }: Here, by: -1 | 1): void {
-  const list = [null, ...client.store.guildOrder.get()];
+  const list = listedGuilds();
   const next = nextAfter(list, list.indexOf(guild), by);
   if (next !== undefined) navigate(routePath({ at: "channel", guild: next }));
 }
@@ -50,13 +49,13 @@ const button: Action = (_, __, id) => {
 const picker: Action = (_, __, id) => emit("PICKER_PRESSED", id === "gifs" ? "gifs" : "stickers");
 
 const actions: { [Id in Shortcut]?: Action } = {
-  channel: (here, by) => toChannel(here, by),
-  unreadChannel: (here, by) => toChannel(here, by, isUnread),
+  channel: (here, by) => toChannel(listedChannels(here.guild), here, by),
+  unreadChannel: (here, by) => toChannel(allChannels(here), here, by, needsReading),
   guild: toGuild,
   readChannel: () => emit("SHORTCUT", "escape"),
   readGuild(here) {
     client.histories.markAllRead(
-      channelsAround(here)
+      listedChannels(here.guild)
         .filter(isUnread)
         .map(({ id }) => id),
     );
