@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 from support.chat import message, write
 from support.hands import Keys, Mouse
-from support.menus import press
+from support.menus import item, press
 from support.people import Person
 from support.pictures import png
 from support.themes import look
@@ -79,6 +79,7 @@ def test_a_question_is_asked_and_answered(club):
     write(club.ada, "Sixty metres")
     expect(card(ben, "Which rope?")).to_contain_text("1 reply")
     Mouse().press_on(message(ben, "Sixty metres"), "More")
+    expect(ben.get_by_role("menuitem").first).to_have_text("Mark as answer")
     press(ben, "Mark as answer")
     expect(message(ada, "Sixty metres")).to_contain_text("Answer")
     expect(card(ada, "Which rope?")).to_contain_text("Answered")
@@ -138,6 +139,7 @@ def test_a_draft_is_kept_and_similar_posts_are_suggested(club):
     club.post(club.ada, "Crampons for the glacier")
     club.post(club.ada, "Bus times")
     ben = club.ben.go(club.at(club.forum))
+    press(ben, "Search messages")
     ben.get_by_role("searchbox").fill("Glacier crampons")
     expect(titles(ben)).to_have_text(["Crampons for the glacier"])
     ben.keyboard.press("Shift+Enter")
@@ -249,7 +251,8 @@ def test_a_post_is_moderated_by_keyboard(club):
     expect(titles(ada)).to_have_text(["Rope", "Bus"])
     expect(ben.get_by_text("This post is locked.")).to_be_visible()
     look(club.ben, "forum-locked")
-    press(ada, "Post options", "Unlock post", "Post options", "Close post")
+    press(ada, "Post options", "Unlock post", "Post options")
+    item(ada, "Close post").click()
     expect(ben.locator(".post-bar .outlined")).to_have_text(["Closed"])
     keys.press(ada.get_by_role("link", name="Close"))
     expect(ada.get_by_role("link", name="Rope", exact=True)).to_be_focused()
@@ -259,6 +262,83 @@ def test_a_post_is_moderated_by_keyboard(club):
     press(ada, "Delete post", "Delete post")
     expect(titles(ada)).to_have_text(["Bus"])
     expect(ben.get_by_role("heading", name="Channel not found")).to_be_visible()
+
+
+def test_a_queue_is_worked_through_by_keyboard(club):
+    club.ben.page.evaluate(FILL, [club.forum, 14, club.tags["Gear"]])
+    club.ada.page.set_viewport_size({"width": 1280, "height": 800})
+    ada = club.ada.go(club.at(club.forum))
+    ada.get_by_label("Show").select_option("Unanswered")
+    press(ada, "Gear")
+    ada.reload()
+    expect(ada.get_by_label("Show")).to_have_value("unanswered")
+    expect(titles(ada)).to_have_count(7)
+    press(ada, "Gear")
+    expect(card(ada, "Question 4")).to_be_in_viewport(ratio=1)
+    expect(ada.get_by_role("complementary", name="Members")).to_have_count(0)
+    ada.get_by_role("button", name="Search messages").wait_for()
+    look(club.ada, "forum-rows")
+
+    post = ada.get_by_role("region", name="Thread")
+    reply = post.get_by_role("textbox", name="Message")
+
+    def go(keys: str, number: int) -> None:
+        ada.keyboard.press(keys)
+        expect(post.get_by_role("heading", name=f"Question {number}", exact=True)).to_be_visible()
+        expect(reply).to_be_focused()
+
+    go("Alt+PageDown", 13)
+    expect(card(ada, "Question 4")).to_be_in_viewport(ratio=1)
+    go("Alt+PageDown", 12)
+    ada.keyboard.type("Try this\n")
+    expect(titles(ada).first).to_have_text("Question 12")
+    go("Alt+PageDown", 11)
+    path = "/channels/" + ada.url.split("/")[-1]
+    go("Alt+End", 10)
+    club.ada.until(lambda: club.ada.call("GET", path)["thread_metadata"]["archived"], True)
+    press(ada, "Undo")
+    club.ada.until(lambda: club.ada.call("GET", path)["thread_metadata"]["archived"], False)
+    go("Alt+PageUp", 11)
+    look(club.ada, "forum-rows-beside")
+    ada.keyboard.press("Escape")
+    expect(card(ada, "Question 11").get_by_role("link")).to_be_focused()
+    go("Enter", 11)
+
+    # Without room for both, a post takes the place of the list.
+    ada.get_by_role("link", name="Close").click()
+    ada.set_viewport_size({"width": 360, "height": 740})
+    look(club.ada, "forum-rows-narrow")
+    card(ada, "Question 10").click()
+    ada.get_by_role("textbox", name="Message #Question 10").press("Alt+PageDown")
+    expect(ada.get_by_role("heading", name="Question 9", level=1)).to_be_visible()
+    ada.get_by_role("textbox", name="Message #Question 9").press("Escape")
+    expect(card(ada, "Question 9").get_by_role("link")).to_be_focused()
+
+
+def test_the_search_narrows_a_forum_and_finds_its_replies(club):
+    call = club.ada.call
+    club.post(club.ada, "Which rope?", "For the ridge", "Gear")
+    club.post(club.ada, "Rope bridge closed", "Since May", "Routes")
+    call("POST", f"/channels/{club.post(club.ada, 'Bus times')}/messages", {"content": "Leave the rope at home"})
+    call("POST", f"/channels/{club.general}/messages", {"content": "Who has my rope?"})
+    club.ben.until(lambda: club.ben.call("GET", f"/guilds/{club.guild}/messages/search?content=rope").get("total_results"), 4)
+    ben = club.ben.go(club.at(club.forum))
+    press(ben, "Search messages")
+    hits = ben.get_by_role("list", name="Results").get_by_role("listitem")
+    ben.get_by_role("searchbox").fill("rope")
+    ben.keyboard.press("Enter")
+    expect(titles(ben)).to_have_count(2)
+    expect(hits).to_contain_text(["at home", "Since May", "For the ridge"])
+    look(club.ben, "forum-search")
+    ben.get_by_label("Search in").select_option(label="Club")
+    expect(hits).to_have_count(4)
+    expect(titles(ben)).to_have_count(3)
+    ben.get_by_label("Search in").select_option(label="#help")
+    expect(titles(ben)).to_have_count(2)
+    press(ben, "Close search", "Gear")
+    expect(titles(ben)).to_have_text(["Which rope?"])
+    press(ben, "Gear", "Remove filter: rope")
+    expect(titles(ben)).to_have_count(3)
 
 
 def test_links_search_and_the_inbox_lead_into_a_closed_post(club):
@@ -291,7 +371,7 @@ def test_links_search_and_the_inbox_lead_into_a_closed_post(club):
     press(ben, "Search messages")
     ben.get_by_role("searchbox").fill("avalanche")
     ben.keyboard.press("Enter")
-    ben.get_by_role("list", name="Results").get_by_role("link", name="Avalanche course").click()
+    ben.get_by_role("list", name="Results").get_by_role("link", name="Jump to thread in #help").click()
     expect(heading).to_be_visible()
 
 

@@ -79,16 +79,16 @@ def test_sheets(scene):
     page, finger = ada.page, Finger(ada.page)
     said, sheet = message(page, "good evening"), page.get_by_role("dialog")
 
-    def from_menu(name: str) -> None:
+    def from_menu(*names: str) -> None:
         hold(page, said.get_by_text("good evening"))
-        item(page, "More").tap()
-        item(page, name).tap()
+        for name in names:
+            item(page, name).tap()
 
     openers = {
         "profile": said.get_by_role("button", name=ben.name, exact=True).tap,
         "pins": page.get_by_role("button", name="Pinned").tap,
         "reaction": lambda: from_menu("Add reaction"),
-        "dialog": lambda: from_menu("Create thread"),
+        "dialog": lambda: from_menu("More", "Create thread"),
     }
     for name, open_it in openers.items():
         for close in (page.go_back, lambda: finger.swipe((195, sheet.bounding_box()["y"] + 8), y=100 if name == "pins" else 130)):

@@ -116,9 +116,10 @@ def test_a_long_sidebar(scene):
     expect(far).to_have_count(0)
 
 
-def choose(page, text, name):
+def choose(page, text, *names):
     message(page, text).get_by_text(text).click(button="right")
-    item(page, name).click()
+    for name in names:
+        item(page, name).click()
 
 
 @pytest.mark.parametrize("device", [{}, PHONE], ids=["desktop", "phone"])
@@ -142,9 +143,9 @@ def test_a_moderator_removes_reactions_and_acts_on_an_alert(scene, device):
     else:
         log(page).get_by_text("sad news").click(button="right")
     expect(item(page, "Delete")).to_be_in_viewport()
-    if device:
-        item(page, "More").tap()
     ada.check_access("message menu")
+    item(page, "More").click()
+    ada.check_access("rare items")
     item(page, "Remove all reactions").click()
     page.get_by_role("button", name="Remove all reactions").click()
     expect(page.locator(".reactions")).to_have_count(0)
@@ -190,7 +191,7 @@ def test_pictures_stand_still_and_show_in_pins(scene):
     expect(picture).to_have_attribute("src", re.compile("animated=false"))
     picture.hover()
     expect(picture).not_to_have_attribute("src", re.compile("animated=false"))
-    choose(page, "two views", "Remove attachment")
+    choose(page, "two views", "More", "Remove attachment")
     page.get_by_role("radio", name="b.png").check()
     page.get_by_role("button", name="Remove attachment").click()
     ada.until(lambda: [one["filename"] for one in ada.stored(place["channel"])[-1]["attachments"]], ["a.png"])
@@ -216,6 +217,7 @@ def test_a_forum_is_duplicated_and_read_at_400_percent(scene):
     page.keyboard.type("\n\n")
     expect(log(page).get_by_role("link", name="#Wet socks")).to_be_visible()
     link(page, "gear").click(button="right")
+    item(page, "More").click()
     item(page, "Duplicate channel").click()
     expect(link(page, "gear")).to_have_count(2)
     forums = [(one["permission_overwrites"], one["available_tags"][0]["name"]) for one in ada.call("GET", channels) if one["type"] == 15]

@@ -122,6 +122,7 @@ def test_a_forum_is_published_and_read(server, people, allowed):
     lin.go(f"/channels/{guild}/{post}")
     expect(notice).to_contain_text("Your name is hidden")
     page.get_by_role("link", name="gear-help").first.click(button="right")
+    page.get_by_role("menuitem", name="More").click()
     page.get_by_role("menuitem", name="Public page").click()
     expect(page.get_by_role("switch", name="Show a Join button")).to_be_checked()
     inspect(ada, "publication-dialog")

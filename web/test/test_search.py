@@ -116,6 +116,8 @@ def test_the_panel_shows_what_was_understood(scene):
     expect(field).to_have_value("kiln in:tour")
     search("kiln in:glazes")
     expect(hits).to_contain_text(["for two"])
+    expect(hits.get_by_text("Glazes")).to_have_count(1)
+    expect(panel.get_by_role("listbox")).to_have_count(0)
     expect(panel.get_by_role("list", name="Active filters")).to_contain_text("Glazes")
 
     search("rm -rf")

@@ -564,7 +564,7 @@ def test_controls_and_a_busy_channel_speak_to_screen_readers(server, people):
     place = club(ada, lin)
     say(lin, place, "first")
     message(ada.page, "first").focus()
-    for name, keys in {"Add reaction": "+", "Reply": "R", "Forward": "F", "Quick switcher": "Control+K"}.items():
+    for name, keys in {"Add reaction": "+", "Reply": "R", "Forward": "F", "Search messages": "Control+F"}.items():
         expect(ada.page.get_by_role("button", name=name)).to_have_attribute("aria-keyshortcuts", keys)
     spoken = ada.page.locator("[aria-live=polite]", has_text=f"{lin.name}: more")
     ada.until(lambda: say(lin, place, "more") and spoken.count(), 1)
@@ -575,7 +575,16 @@ def test_a_jump_to_a_day(server, people):
     ada.register()
     say(ada, club(ada), *story(40))
     message(ada.page, "m39 ").click(button="right")
-    ada.page.get_by_role("menuitem", name="Jump to date").click()
+    # The arrows lead to the rare items and back.
+    more, to_day = (ada.page.get_by_role("menuitem", name=name) for name in ("More", "Jump to date"))
+    expect(more).to_be_visible()
+    expect(to_day).to_have_count(0)
+    more.press("ArrowRight")
+    expect(to_day).to_be_focused()
+    ada.page.keyboard.press("ArrowLeft")
+    expect(more).to_be_focused()
+    more.click()
+    to_day.click()
     ada.page.get_by_label("Date", exact=True).fill("2020-01-01")
     ada.page.get_by_role("button", name="Jump", exact=True).click()
     expect(message(ada.page, "m0")).to_be_in_viewport()

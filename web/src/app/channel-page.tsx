@@ -93,13 +93,6 @@ export function ChannelPage({ guild, channel: id, message, members }: ChannelPag
             onClick={members.toggle}
           />
         )}
-        <IconButton
-          icon="jump"
-          className="jump-button"
-          label={t.jump}
-          shortcut={shortcuts.jump}
-          onClick={() => showOverlay({ type: "jump" })}
-        />
         <Slot name="search" props={{ channel: id, guild: channel.guild_id }}>
           <span className="find" />
         </Slot>

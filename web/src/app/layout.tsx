@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 import { appStrings } from "strings/app";
 import { subscribe } from "../core/event-bus";
-import type { Id } from "../core/model/types";
+import { type Id, isForum } from "../core/model/types";
 import { firstPaint } from "../core/page/first-paint";
 import { persisted } from "../core/persisted";
 import { type Route, routePath } from "../core/routes";
@@ -63,8 +63,9 @@ export function Layout({ route }: { route: Route }) {
   const showsThread = thread && hasRoom && isMember && !aside && !isGated;
   // A call and the inbox need the width, so there the members show only on request.
   const mayDock = useValue(() => !callLayout.get(), []) && hasRoom && !isInbox;
-  const showsMembers =
-    !aside && !showsThread && Boolean(guild && channel && isMember) && (mayDock ? isDocked : isOverlaid);
+  // A forum's rows need the width, and nobody chats there.
+  const hasMembers = useValue(() => guild && channel && !isForum(client.store.channels.get(channel)), [guild, channel]);
+  const showsMembers = !aside && !showsThread && Boolean(hasMembers && isMember) && (mayDock ? isDocked : isOverlaid);
   const isEmpty = useValue(
     () =>
       client.store.guilds.size === 0 &&
@@ -127,7 +128,7 @@ export function Layout({ route }: { route: Route }) {
               guild={route.guild}
               channel={channel}
               message={route.message}
-              members={guild ? { isOpen: showsMembers, toggle } : undefined}
+              members={hasMembers ? { isOpen: showsMembers, toggle } : undefined}
             />
           ) : isInbox && !channel ? (
             <InboxStart />

@@ -1,6 +1,7 @@
 import { useEffect, useRef } from "react";
 import { isEphemeral } from "../core/history/ephemeral";
 import { Permission } from "../core/model/permissions";
+import { isForum } from "../core/model/types";
 import { type Route, routePath } from "../core/routes";
 import { client } from "../core/start";
 import { setReply } from "../features/composer/reply";
@@ -70,7 +71,8 @@ function starterFor({ route, showsList, showsMembers, setMembers }: SwipesProps)
         ? slide("away", ".side", goTo({ at: "channel", guild, channel }))
         : undefined;
     }
-    const hasMembers = guild && route.channel && overlaysMembers && target.closest("main");
+    const isChat = route.channel && !isForum(client.store.channels.peek(route.channel));
+    const hasMembers = guild && isChat && overlaysMembers && target.closest("main");
     const isAtEdge = (isMirrored ? start.x : innerWidth - start.x) < edgeWidth;
     const reply = hasMembers && isAtEdge ? undefined : replySwipe(target, route);
     if (reply || !hasMembers) return reply;

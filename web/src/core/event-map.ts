@@ -177,6 +177,8 @@ export interface ClientEvents {
   MENTION_PRESSED: Id;
   /** A tab of the picker. */
   PICKER_PRESSED: string;
+  /** The search is aimed at this forum. `write`: the words are to become the title of a new post. */
+  POSTS_SEARCHED: OfChannel<{ words: string; write: boolean }>;
   /** An action. */
   SHORTCUT: string;
   /** Nothing was watched until now. */

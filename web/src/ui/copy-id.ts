@@ -6,5 +6,5 @@ import type { MenuItem } from "./menu";
 /** The menu item that copies an id, which bots' settings ask for. */
 export function copyIdItem(id: string): MenuItem {
   const t = getStrings(copyIdStrings);
-  return { label: t.label, icon: "code", run: () => copyToClipboard(id, t.copied) };
+  return { label: t.label, icon: "code", rare: true, run: () => copyToClipboard(id, t.copied) };
 }

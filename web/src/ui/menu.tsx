@@ -1,26 +1,15 @@
-import { type KeyboardEvent, type ReactNode, useRef, useState } from "react";
+import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from "react";
+import { menuStrings } from "strings/menu";
 import { IconButton } from "./button";
 import { Icon, type IconName } from "./icon";
+import { compactItems, foldRare, type MenuItem, type MenuItems } from "./menu-items";
 import type { Placement } from "./placement";
 import { type Anchor, Popover } from "./popover";
+import { useStrings } from "./strings";
 
-export interface MenuItem {
-  /** Tells items apart whose labels may be equal. */
-  id?: string;
-  label: string;
-  icon?: IconName;
-  /** As people read it: "Ctrl+E". The menu shows it; whoever owns the thing listens for it. */
-  shortcut?: string;
-  danger?: boolean;
-  /** For a choice that is on or off. */
-  checked?: boolean;
-  disabled?: boolean;
-  keepsOpen?: boolean;
-  run(press: { readonly shiftKey: boolean }): void;
-}
+export type { MenuItem, MenuItems };
 
-/** Items, and lines between groups of them; what is false is left out. */
-export type MenuItems = readonly (MenuItem | "separator" | false | null | undefined)[];
+const forwardIcon = "M8 5l5 5-5 5";
 
 interface MenuProps {
   label: string;
@@ -34,15 +23,30 @@ interface MenuProps {
 
 /** A menu beside an element or at the point of a press. On a phone it is a sheet from below. Render it to open it; arrows, Home, End and letters move in it. */
 export function Menu({ label, at, side, head, items, onClose }: MenuProps) {
+  const t = useStrings(menuStrings);
   const typed = useRef({ text: "", at: 0 });
+  const list = useRef<HTMLDivElement>(null);
+  /** Undefined until the person turns a page. */
+  const [isUnfolded, setUnfolded] = useState<boolean>();
+  const more: MenuItem = { id: "more", label: t.more, icon: "more", run: () => setUnfolded(true) };
+  const back: MenuItem = { id: "back", label: t.back, icon: "back", run: () => setUnfolded(false) };
+  const { common, folded } = foldRare(items, more);
+  const shown = compactItems(isUnfolded ? [back, "separator", ...folded] : common);
+  useEffect(() => {
+    if (isUnfolded === undefined) return;
+    list.current?.querySelector<HTMLElement>(isUnfolded ? "hr + button" : "[aria-haspopup]")?.focus();
+  }, [isUnfolded]);
   const key = (event: KeyboardEvent<HTMLDivElement>) => {
     const buttons = [...event.currentTarget.querySelectorAll<HTMLElement>("button")];
     const now = buttons.findIndex((button) => button.matches(":focus"));
+    const isSideways = /^Arrow(Left|Right)$/.test(event.key);
+    const isForward = (event.key === "ArrowRight") === (document.dir !== "rtl");
     let next: number | undefined;
     if (event.key === "ArrowDown") next = (now + 1) % buttons.length;
     else if (event.key === "ArrowUp") next = (now <= 0 ? buttons.length : now) - 1;
-    else if (/^Arrow(Left|Right)$/.test(event.key) && buttons[now]?.closest(".menu-head"))
-      next = now + ((event.key === "ArrowRight") === (document.dir !== "rtl") ? 1 : -1);
+    else if (isSideways && buttons[now]?.closest(".menu-head")) next = now + (isForward ? 1 : -1);
+    else if (isSideways && (isForward ? buttons[now]?.hasAttribute("aria-haspopup") : isUnfolded))
+      setUnfolded(isForward);
     else if (event.key === "Home") next = 0;
     else if (event.key === "End") next = buttons.length - 1;
     else if (event.key === "Tab") onClose();
@@ -56,17 +60,24 @@ export function Menu({ label, at, side, head, items, onClose }: MenuProps) {
     buttons[next]?.focus();
   };
   return (
-    <Popover className="menu" role="menu" label={label} at={at} side={side ?? "start"} onClose={onClose}>
+    <Popover
+      className="menu"
+      role="menu"
+      label={isUnfolded ? `${label}, ${t.more}` : label}
+      at={at}
+      side={side ?? "start"}
+      onClose={onClose}
+    >
       {/* biome-ignore lint/a11y/noStaticElementInteractions: it hears the keys of the items within */}
-      <div role="presentation" onKeyDown={key}>
-        {head ? (
+      <div ref={list} role="presentation" onKeyDown={key}>
+        {head && !isUnfolded ? (
           <div className="menu-head">{head}</div>
         ) : (
           <div className="menu-title" aria-hidden="true" dir="auto">
             {label}
           </div>
         )}
-        {compactItems(items).map((item, index) =>
+        {shown.map((item, index) =>
           item === "separator" ? (
             // biome-ignore lint/suspicious/noArrayIndexKey: a separator has nothing else
             <hr key={index} />
@@ -77,19 +88,25 @@ export function Menu({ label, at, side, head, items, onClose }: MenuProps) {
               type="button"
               role={item.checked === undefined ? "menuitem" : "menuitemcheckbox"}
               aria-checked={item.checked}
+              aria-haspopup={item === more ? "menu" : undefined}
               aria-disabled={item.disabled || undefined}
               className={item.danger ? "hard" : undefined}
               tabIndex={index === 0 ? 0 : -1}
               data-autofocus={index === 0 || undefined}
               onClick={(event) => {
                 if (item.disabled) return;
-                if (!item.keepsOpen) onClose();
+                if (item !== more && item !== back) onClose();
                 item.run(event);
               }}
             >
               {item.icon && <Icon name={item.icon} />}
               {item.label}
               {item.shortcut && <kbd>{item.shortcut}</kbd>}
+              {item === more && (
+                <span className="menu-arrow">
+                  <Icon name={forwardIcon} />
+                </span>
+              )}
               {item.checked && (
                 <span className="check">
                   <Icon name="check" />
@@ -101,16 +118,6 @@ export function Menu({ label, at, side, head, items, onClose }: MenuProps) {
       </div>
     </Popover>
   );
-}
-
-/** Drops falsy items, and leading, trailing and repeated separators. */
-export function compactItems(items: MenuItems): (MenuItem | "separator")[] {
-  const kept: (MenuItem | "separator")[] = [];
-  for (const item of items) {
-    if (item && (item !== "separator" || (kept.length > 0 && kept.at(-1) !== "separator"))) kept.push(item);
-  }
-  if (kept.at(-1) === "separator") kept.pop();
-  return kept;
 }
 
 interface MenuButtonProps {

@@ -13,6 +13,8 @@ export const shortcuts = {
   unreadChannel: "Alt+Shift+ArrowUp Alt+Shift+ArrowDown",
   guild: "Ctrl+Alt+ArrowUp Ctrl+Alt+ArrowDown",
   readGuild: "Shift+Escape",
+  post: "Alt+PageUp Alt+PageDown",
+  closePost: "Alt+End",
   move: "Alt+ArrowUp Alt+ArrowDown",
   list: "ArrowUp ArrowDown",
   mute: "Ctrl+Shift+M",

@@ -13,6 +13,7 @@ import { copyIdItem } from "../../ui/copy-id";
 import { ConfirmDialog } from "../../ui/dialog";
 import { openDialog } from "../../ui/dialog-host";
 import { Menu } from "../../ui/menu";
+import { rare } from "../../ui/menu-items";
 import type { Anchor } from "../../ui/popover";
 import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
@@ -83,9 +84,11 @@ export function ChannelMenu({ id, at, onClose }: ChannelMenuProps) {
           icon: "settings",
           run: () => navigate(routePath({ at: "guild-settings", guild, page: "channels", item: id })),
         },
-        arranges && !isCategory && duplicateItem(channel),
-        arranges && { label: t.up, icon: "up", shortcut: "Alt+↑", run: () => move(-1) },
-        arranges && { label: t.down, icon: "down", shortcut: "Alt+↓", run: () => move(1) },
+        ...rare(
+          arranges && !isCategory && duplicateItem(channel),
+          arranges && { label: t.up, icon: "up", shortcut: "Alt+↑", run: () => move(-1) },
+          arranges && { label: t.down, icon: "down", shortcut: "Alt+↓", run: () => move(1) },
+        ),
         "separator",
         manages && {
           label: t.delete,

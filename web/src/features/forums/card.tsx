@@ -13,7 +13,7 @@ import { AnimatedImage } from "../../ui/animated-image";
 import { Badge } from "../../ui/badge";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
-import { roomyScreen, useMediaQuery } from "../../ui/media";
+import { isTouch, roomyScreen, useMediaQuery } from "../../ui/media";
 import { contextMenu } from "../../ui/press";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
@@ -68,7 +68,9 @@ export const PostCard = memo(function PostCard({ id, visit, isGallery, isOpen }:
           aria-describedby={`${details}labels ${details}counts`}
           draggable={false}
           onClick={() => {
-            visit.opened = id;
+            if (!isOpen) visit.open(id);
+            // Escape leads here from the reply field, and Enter leads back.
+            else if (!isTouch()) document.querySelector<HTMLElement>(".thread-panel .composer textarea")?.focus();
           }}
         >
           {post.name}

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import type { Channel } from "../../core/model/types";
-import { arrange, type Filter, matches, queryOf } from "./filter";
+import { arrange, type Filter, matches, neighbour, queryOf, restoredFilter, storedFilter } from "./filter";
 
 const everything: Filter = { text: "", tags: [], matchAll: false, status: "all", byCreation: false };
 const post = (id: string, fields: Partial<Channel> = {}): Channel => ({ id, type: 11, applied_tags: [], ...fields });
@@ -39,4 +39,39 @@ test("the query asks about answers only when the filter does", () => {
     [answered("all"), answered("following"), answered("answered"), answered("unanswered")],
     [undefined, undefined, true, false],
   );
+});
+
+test("a filter comes back without its words and its deleted tags, and otherwise the forum's defaults apply", () => {
+  const tag = { id: "7", name: "Gear", moderated: false, emoji_id: null, emoji_name: null };
+  const forum: Channel = {
+    id: "1",
+    type: 15,
+    available_tags: [tag],
+    default_sort_order: 1,
+    default_tag_setting: "match_all",
+  };
+  const stored = storedFilter({ ...everything, text: "rope", tags: ["7", "8"], status: "unanswered" });
+  assert.deepEqual(
+    restoredFilter(forum, (part) => stored[part]),
+    { ...everything, tags: ["7"], status: "unanswered" },
+  );
+  assert.deepEqual(
+    restoredFilter(forum, () => undefined),
+    { ...everything, matchAll: true, byCreation: true },
+  );
+  assert.deepEqual(
+    restoredFilter(forum, () => "nonsense"),
+    everything,
+  );
+});
+
+test("the next post is the one that followed, wherever the open one has gone", () => {
+  const before = ["a", "b", "c"];
+  const around = (now: string, from?: string) => ([-1, 1] as const).map((by) => neighbour(before, [...now], from, by));
+  assert.deepEqual(around("bac", "b"), ["a", "c"], "replied to");
+  assert.deepEqual(around("ac", "b"), ["a", "c"], "answered");
+  assert.deepEqual(around("ac", "a"), [undefined, "c"]);
+  assert.deepEqual(around("abc", "c"), ["b", undefined]);
+  assert.deepEqual(around("dabc", "c"), ["b", "d"], "a new post is not missed");
+  assert.deepEqual(around("abc"), ["a", "a"]);
 });

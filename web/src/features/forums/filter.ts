@@ -1,4 +1,4 @@
-import { isPinned } from "../../core/model/forum";
+import { isPinned, SortOrder } from "../../core/model/forum";
 import { compareIds, isAfter } from "../../core/model/ids";
 import type { Channel, Id } from "../../core/model/types";
 
@@ -12,6 +12,28 @@ export interface Filter {
   readonly matchAll: boolean;
   readonly status: (typeof statuses)[number];
   readonly byCreation: boolean;
+}
+
+/** The parts of a filter that outlast a reload, as they are stored. Its words do not. */
+export const storedFilter = ({ tags, matchAll, status, byCreation }: Filter) => ({
+  tags: tags.join(),
+  match: matchAll ? "match_all" : "match_some",
+  status: String(status),
+  sort: String(byCreation ? SortOrder.creation : SortOrder.activity),
+});
+
+/** The filter that a forum opens with: what was stored and still exists, or else the forum's defaults. */
+export function restoredFilter(
+  forum: Channel,
+  stored: (part: keyof ReturnType<typeof storedFilter>) => string | undefined,
+): Filter {
+  return {
+    text: "",
+    tags: (stored("tags") ?? "").split(",").filter((id) => forum.available_tags?.some((tag) => tag.id === id)),
+    matchAll: (stored("match") ?? forum.default_tag_setting) === "match_all",
+    status: statuses.find((status) => status === stored("status")) ?? "all",
+    byCreation: Number(stored("sort") ?? forum.default_sort_order) === SortOrder.creation,
+  };
 }
 
 export const isNarrowed = ({ text, tags, status }: Filter): boolean =>
@@ -47,4 +69,15 @@ export function arrange(posts: readonly Channel[], keyOf: (post: Channel) => Id,
     .filter(({ key, pinned }) => pinned || !isAfter(boundary, key))
     .sort((a, b) => Number(b.pinned) - Number(a.pinned) || compareIds(b.key, a.key))
     .map(({ id }) => id);
+}
+
+/**
+ * The post that follows or precedes one, in the order that the list had `before` it was opened. A reply moves a post to the top, and an answer
+ * may take it off the list, but neither makes the reader start over. Posts that have come since are last.
+ */
+export function neighbour(before: readonly Id[], now: readonly Id[], from: Id | undefined, by: -1 | 1): Id | undefined {
+  const order = [...new Set([...before, ...now])];
+  const index = order.indexOf(from ?? "");
+  const present = new Set(now);
+  return (by > 0 || index < 0 ? order.slice(index + 1) : order.slice(0, index).reverse()).find((id) => present.has(id));
 }

@@ -1,4 +1,6 @@
 import { useEffect, useRef, useState } from "react";
+import { subscribe } from "../../core/event-bus";
+import { forumLimits } from "../../core/model/forum";
 import type { Channel, Id } from "../../core/model/types";
 import { markFirstPaint } from "../../core/page/first-paint";
 import { parseRoute } from "../../core/routes";
@@ -11,7 +13,7 @@ import { useWatch } from "../message-card/use-watch";
 import { isReading } from "../messages/channel-session";
 import { NewPost } from "./new-post";
 import { Posts } from "./posts";
-import { Filters, SearchBar } from "./toolbar";
+import { Toolbar } from "./toolbar";
 import { Visit } from "./visit";
 
 /** A forum's posts, or the form for a new one. */
@@ -28,18 +30,22 @@ export function Forum({ forum }: { forum: Channel }) {
   useMarkRead(id);
   useEffect(() => markFirstPaint(), []);
   useEffect(() => list.open(), [list]);
-  useEffect(() => () => visit.leave(channelRoute()?.channel), [visit]);
   useEffect(() => {
-    if (open) return;
-    element.current?.querySelector<HTMLElement>(`[data-post="${visit.opened}"]`)?.focus({ preventScroll: true });
-    visit.opened = undefined;
-  }, [visit, open]);
+    visit.enter();
+    return () => visit.leave(channelRoute()?.channel);
+  }, [visit]);
+  useEffect(
+    () =>
+      subscribe({
+        POSTS_SEARCHED({ channel_id, words, write }) {
+          if (channel_id !== visit.forum) return;
+          visit.setFilter({ text: [...words].slice(0, forumLimits.title).join("") });
+          if (write) visit.write();
+        },
+      }),
+    [visit],
+  );
 
-  const write = (title: string) => {
-    const draft = client.drafts.get(id);
-    if (title && !draft.post?.title) client.drafts.set(id, { ...draft, post: { tags: [], ...draft.post, title } });
-    visit.isWriting.set(true);
-  };
   const stopWriting = () => {
     visit.isWriting.set(false);
     requestAnimationFrame(() => element.current?.querySelector<HTMLElement>(".forum-new")?.focus());
@@ -57,8 +63,12 @@ export function Forum({ forum }: { forum: Channel }) {
         />
       ) : (
         <>
-          <SearchBar visit={visit} onWrite={mayPost ? write : undefined} />
-          <Filters forum={forum} visit={visit} filter={list.filter} />
+          <Toolbar
+            forum={forum}
+            visit={visit}
+            filter={list.filter}
+            onWrite={mayPost ? () => visit.write() : undefined}
+          />
           <Posts forum={forum} visit={visit} list={list} open={open} mayPost={mayPost} />
           {readOnly && <ReadOnlyNotice channel={id} why={readOnly} />}
         </>

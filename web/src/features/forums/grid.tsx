@@ -2,7 +2,6 @@ import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useLayou
 import type { Id } from "../../core/model/types";
 import { useScrollView } from "../../ui/scroll-view";
 
-const gap = 8;
 /** So many pixels above and below the screen are drawn too, and scrolling draws anew in steps of half as many. */
 const overscan = 400;
 
@@ -11,8 +10,12 @@ interface GridProps {
   ids: readonly Id[];
   /** Whether more will follow. */
   hasMore: boolean;
-  /** The number of columns and the height of a cell at a width, in pixels. */
-  layout(width: number): { columns: number; height: number };
+  /** The number of columns at a width, the height of a cell and the gap between cells, in pixels. */
+  layout(width: number): { columns: number; height: number; gap: number };
+  /** The cell whose post is open. It is scrolled to, and stays drawn for the focus to return to. */
+  current: Id | undefined;
+  /** The cell that gets the focus back, now that no post is open. */
+  takeOpened(): Id | undefined;
   render(id: Id): ReactNode;
   scroller: RefObject<HTMLDivElement>;
   initialTop: number;
@@ -24,13 +27,13 @@ interface GridProps {
 
 /** A virtual grid of equal cells. Arrow keys, Home and End move between their links. */
 export function Grid(props: GridProps) {
-  const { label, ids, hasMore, layout, render, scroller, onScroll, onNearEnd, children } = props;
+  const { label, ids, hasMore, layout, current, takeOpened, render, scroller, onScroll, onNearEnd, children } = props;
   const [initialTop] = useState(props.initialTop);
   const view = useScrollView(scroller, overscan / 2, { top: initialTop, height: 0 });
   /** Its cell stays drawn, so that scrolling does not lose the focus. */
   const [focused, setFocused] = useState<Id>();
   const [wanted, setWanted] = useState<{ id: Id }>();
-  const { columns, height } = layout(view.width);
+  const { columns, height, gap } = layout(view.width);
   const step = height + gap;
   const isMeasured = view.width > 0;
   const first = Math.max(0, Math.floor((view.top - overscan) / step)) * columns;
@@ -39,6 +42,16 @@ export function Grid(props: GridProps) {
   useLayoutEffect(() => {
     if (isMeasured) scroller.current?.scrollTo(0, initialTop);
   }, [scroller, isMeasured, initialTop]);
+  useLayoutEffect(() => {
+    const link = isMeasured && current ? scroller.current?.querySelector(`[data-post="${current}"]`) : undefined;
+    link?.closest("li")?.scrollIntoView({ block: "nearest" });
+  }, [scroller, isMeasured, current]);
+  useEffect(() => {
+    const id = isMeasured && !current && takeOpened();
+    if (!id) return;
+    setFocused(id);
+    setWanted({ id });
+  }, [isMeasured, current, takeOpened]);
   useEffect(() => {
     if (isMeasured && hasMore && end + 4 * columns >= ids.length) onNearEnd();
   });
@@ -72,10 +85,9 @@ export function Grid(props: GridProps) {
     onScroll(element.scrollTop);
   };
 
-  const drawn = ids.slice(first, end).map((id, index) => ({ id, index: first + index }));
-  const kept = { id: focused ?? "", index: ids.indexOf(focused ?? "") };
-  if (kept.index >= end) drawn.push(kept);
-  else if (kept.index >= 0 && kept.index < first) drawn.unshift(kept);
+  const drawn = ids.flatMap((id, index) =>
+    (index >= first && index < end) || id === focused || id === current ? { id, index } : [],
+  );
   return (
     <div ref={scroller} className="forum-grid" onScroll={({ currentTarget }) => scrolled(currentTarget)}>
       <ul aria-label={label} style={{ height: Math.ceil(ids.length / columns) * step }} onKeyDown={move}>

@@ -14,6 +14,7 @@ import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { EmojiGlyph } from "../emoji/glyph";
 import { contribute, mount } from "../slots/slots";
+import { listenForPostKeys } from "./keys";
 import { postPermissions, setAnswer } from "./requests";
 
 const MoveThread = lazy(async () => (await import("./move-thread")).MoveThread);
@@ -68,7 +69,7 @@ mount("beginning", Title, ({ channel }) => postOf(channel));
 mount("message", AnswerLabel, ({ message }) => postOf(message.channel_id)?.answer_id === message.id);
 mount("message", DefaultReaction, ({ message }) => offeredReaction(message));
 
-contribute("message-menu", ({ message }) => {
+contribute("message-menu-top", ({ message }) => {
   const post = postOf(message.channel_id);
   if (!post || message.id === post.id || !isUserMessage(message) || !postPermissions(post).edit) return [];
   const t = getStrings(postStrings);
@@ -87,3 +88,4 @@ contribute("channel-menu", ({ channel }) => {
 });
 
 addErrorMessages(forumReasonsStrings);
+listenForPostKeys();

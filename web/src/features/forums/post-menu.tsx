@@ -12,6 +12,7 @@ import { openDialog } from "../../ui/dialog-host";
 import { Field } from "../../ui/field";
 import { Menu } from "../../ui/menu";
 import type { Anchor } from "../../ui/popover";
+import { shortcuts } from "../../ui/shortcuts";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { useContributions } from "../slots/slots";
@@ -63,6 +64,7 @@ export function PostMenu({ id, at, onClose }: { id: Id; at: Anchor; onClose(): v
         may.edit && {
           label: archived ? t.reopen : t.close,
           icon: "clock",
+          ...(!archived && { shortcut: shortcuts.closePost }),
           run: () => changePost(post, { archived: !archived }),
         },
         may.moderate && {

@@ -8,6 +8,7 @@ import type { Channel, Id } from "../../core/model/types";
 import { Button } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { LiveRegion } from "../../ui/live-region";
+import { phoneScreen, useMediaQuery } from "../../ui/media";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { PostCard } from "./card";
@@ -16,9 +17,10 @@ import { Grid } from "./grid";
 import type { PostList } from "./post-list";
 import { isGallery, type Visit } from "./visit";
 
-/** The heights leave room for what forums.css puts into a card: a narrow one has two lines for its title. */
-const listLayout = (width: number) => ({ columns: 1, height: width < 520 ? 148 : 124 });
-const galleryLayout = (width: number) => ({ columns: Math.max(1, Math.floor(width / 240)), height: 304 });
+/** The heights leave room for what forums.css puts into a card: two lines in a row, and three on a phone. */
+const listLayout = () => ({ columns: 1, height: 57, gap: 0 });
+const phoneLayout = () => ({ columns: 1, height: 84, gap: 0 });
+const galleryLayout = (width: number) => ({ columns: Math.max(1, Math.floor(width / 240)), height: 304, gap: 8 });
 
 interface PostsProps {
   forum: Channel;
@@ -38,6 +40,7 @@ export function Posts({ forum, visit, list, open, mayPost }: PostsProps) {
   const loaded = useValue(() => list.loaded.get(), [list]);
   const { error } = useValue(() => list.request.get(), [list]);
   const gallery = useValue(() => isGallery(forum), [forum]);
+  const isPhone = useMediaQuery(phoneScreen);
   const scroller = useRef<HTMLDivElement>(null);
   useEffect(
     () =>
@@ -63,7 +66,9 @@ export function Posts({ forum, visit, list, open, mayPost }: PostsProps) {
         label={t.posts}
         ids={ids}
         hasMore={hasMore}
-        layout={gallery ? galleryLayout : listLayout}
+        layout={gallery ? galleryLayout : isPhone ? phoneLayout : listLayout}
+        current={open}
+        takeOpened={visit.takeOpened}
         render={(id) => <PostCard id={id} visit={visit} isGallery={gallery} isOpen={id === open} />}
         scroller={scroller}
         initialTop={list.scrollTop}

@@ -2,12 +2,12 @@ import { useEffect, useState } from "react";
 import { forumStrings } from "strings/forum";
 import type { Channel, Id } from "../../core/model/types";
 import { client } from "../../core/start";
+import { typingPauseMs } from "../../ui/debounced";
 import { Link } from "../../ui/link";
 import { LiveRegion } from "../../ui/live-region";
 import { useStrings } from "../../ui/strings";
 import { threadPath } from "../threads/actions";
 import { AnsweredLabel } from "./tags";
-import { typingPauseMs } from "./toolbar";
 
 const minLength = 3;
 

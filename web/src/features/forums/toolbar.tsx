@@ -1,6 +1,6 @@
-import { type KeyboardEvent, useEffect, useState } from "react";
+import { useEffect, useState } from "react";
 import { forumStrings } from "strings/forum";
-import { forumLimits } from "../../core/model/forum";
+import { searchStrings } from "strings/search";
 import type { Channel } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
@@ -12,56 +12,21 @@ import { type Filter, statuses } from "./filter";
 import { TagButtons } from "./tags";
 import { isGallery, setGallery, type Visit } from "./visit";
 
-/** Searches count against a strict rate limit, so they wait for a pause in typing. */
-export const typingPauseMs = 500;
-
 const sortIcon = "M7 15V5M4 8l3-3 3 3M13 5v10M10 12l3 3 3-3";
 
-/** The search field, whose text becomes the title of a new post. Without `onWrite` the person may not post. */
-export function SearchBar({ visit, onWrite }: { visit: Visit; onWrite: ((title: string) => void) | undefined }) {
-  const t = useStrings(forumStrings);
-  const searched = useValue(() => visit.list.get().filter.text, [visit]);
-  const hasDraft = useValue(() => client.drafts.has(visit.forum), [visit]);
-  const [text, setText] = useState(searched);
-  useEffect(() => setText((typed) => (typed.trim() === searched ? typed : searched)), [searched]);
-  useEffect(() => {
-    const timer = setTimeout(() => visit.setFilter({ text: text.trim() }), text ? typingPauseMs : 0);
-    return () => clearTimeout(timer);
-  }, [visit, text]);
-  const key = (event: KeyboardEvent) => {
-    if (event.key === "Enter" && event.shiftKey) onWrite?.(text.trim());
-    else if (event.key === "Enter") visit.setFilter({ text: text.trim() });
-    else if (event.key === "Escape" && text) setText("");
-    else return;
-    event.preventDefault();
-  };
-  return (
-    <div className="forum-search">
-      <label>
-        <Icon name="search" />
-        <input
-          type="search"
-          dir="auto"
-          aria-label={t.search}
-          placeholder={onWrite ? t.searchOrCreate : t.search}
-          maxLength={forumLimits.title}
-          value={text}
-          onChange={(event) => setText(event.target.value)}
-          onKeyDown={key}
-        />
-      </label>
-      {onWrite && (
-        <Button className="forum-new" icon={hasDraft ? "edit" : "add"} onClick={() => onWrite(text.trim())}>
-          {hasDraft ? t.continueDraft : t.newPost}
-        </Button>
-      )}
-    </div>
-  );
+interface ToolbarProps {
+  forum: Channel;
+  visit: Visit;
+  filter: Filter;
+  /** Undefined if the person may not post. */
+  onWrite: (() => void) | undefined;
 }
 
-/** Order, layout, status and tags. */
-export function Filters({ forum, visit, filter }: { forum: Channel; visit: Visit; filter: Filter }) {
+/** New post, and the list's order, layout and filter. Its words come from the search. */
+export function Toolbar({ forum, visit, filter, onWrite }: ToolbarProps) {
   const t = useStrings(forumStrings);
+  const search = useStrings(searchStrings);
+  const hasDraft = useValue(() => client.drafts.has(visit.forum), [visit]);
   const gallery = useValue(() => isGallery(forum), [forum]);
   const [menuAt, setMenuAt] = useState<Element>();
   const { available_tags: tags = [] } = forum;
@@ -73,15 +38,21 @@ export function Filters({ forum, visit, filter }: { forum: Channel; visit: Visit
   );
   return (
     <div className="forum-filters">
+      {onWrite && (
+        <Button className="forum-new" icon={hasDraft ? "edit" : "add"} onClick={onWrite}>
+          {hasDraft ? t.continueDraft : t.newPost}
+        </Button>
+      )}
       <button
         type="button"
-        className="forum-chip"
+        className="forum-chip forum-sort"
+        aria-label={t.sortAndView}
         aria-haspopup="menu"
         aria-expanded={menuAt !== undefined}
         onClick={(event) => setMenuAt(menuAt ? undefined : event.currentTarget)}
       >
         <Icon name={sortIcon} />
-        {t.sortAndView}
+        <span>{t.sortAndView}</span>
       </button>
       <select
         className="forum-chip"
@@ -95,6 +66,18 @@ export function Filters({ forum, visit, filter }: { forum: Channel; visit: Visit
           </option>
         ))}
       </select>
+      {filter.text && (
+        <button
+          type="button"
+          className="forum-chip forum-words"
+          aria-label={search.remove(filter.text)}
+          onClick={() => visit.setFilter({ text: "" })}
+        >
+          <Icon name="search" />
+          <span dir="auto">{filter.text}</span>
+          <Icon name="close" />
+        </button>
+      )}
       {tags.length > 0 && (
         <fieldset className="forum-chips" aria-label={t.filterByTag}>
           <TagButtons

@@ -28,7 +28,8 @@ mount("side", ViewAsListBanner, () => viewedRoles.get());
 const checkItem = (run: () => void) =>
   ({ label: getStrings(permissionEntryStrings).check, icon: "shield", run }) as const;
 contribute("channel-menu", ({ guild, channel }) => [
-  guild !== undefined && managesRoles({ channel }) && checkItem(() => openPermissionCheck(guild, { channel })),
+  guild !== undefined &&
+    managesRoles({ channel }) && { ...checkItem(() => openPermissionCheck(guild, { channel })), rare: true },
 ]);
 contribute("person-menu", ({ guild, user }) => [
   guild !== undefined &&

@@ -14,6 +14,7 @@ import { isMuteActive } from "../../core/store/muting";
 import { askToConfirm } from "../../ui/confirm-button";
 import { copyIdItem } from "../../ui/copy-id";
 import { Menu } from "../../ui/menu";
+import { rare } from "../../ui/menu-items";
 import type { Placement } from "../../ui/placement";
 import type { Anchor } from "../../ui/popover";
 import { navigate } from "../../ui/router";
@@ -100,7 +101,7 @@ export function GuildMenu({ id, at, side = "beside", onClose }: GuildMenuProps) 
         },
         ...contributed,
         "separator",
-        ...steps,
+        ...rare(...steps),
         { label: folder.move, icon: "category", run: () => showOverlay({ type: "folder-choice", id, at }) },
         isInFolder && { label: folder.takeOut, icon: "close", run: () => changeRail((rail) => takeOut(rail, id)) },
         copyIdItem(id),

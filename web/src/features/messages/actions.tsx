@@ -14,7 +14,8 @@ import { copyIdItem } from "../../ui/copy-id";
 import { ConfirmDialog } from "../../ui/dialog";
 import { openDialog } from "../../ui/dialog-host";
 import { isTouch } from "../../ui/media";
-import { compactItems, Menu, type MenuItems } from "../../ui/menu";
+import { Menu, type MenuItems } from "../../ui/menu";
+import { compactItems, rare } from "../../ui/menu-items";
 import type { Anchor } from "../../ui/popover";
 import { shortcuts } from "../../ui/shortcuts";
 import { useStrings } from "../../ui/strings";
@@ -150,7 +151,7 @@ function MessageMenu({
   const t = useStrings(messageMenuStrings);
   const permissions = useMessagePermissions(context.channel);
   const contributed = useContributions("message-menu", { message, guild: context.guild });
-  const [isShort, setShort] = useState(pressed !== undefined);
+  const leading = useContributions("message-menu-top", { message, guild: context.guild });
   const link = () =>
     location.origin +
     channelPath({ id: context.channel, ...(context.guild && { guild_id: context.guild }) }, message.id);
@@ -168,6 +169,7 @@ function MessageMenu({
   const items: MenuItems = [
     ...own,
     "separator",
+    ...leading,
     permissions.write && {
       label: t.answer,
       icon: "answer",
@@ -210,6 +212,7 @@ function MessageMenu({
     {
       label: t.toDay,
       icon: "clock",
+      rare: true,
       run: () => openDialog((close) => <JumpToDate onChoose={context.jumpTo} onClose={close} />),
     },
     "separator",
@@ -217,11 +220,18 @@ function MessageMenu({
     copyIdItem(message.id),
     "separator",
     hasReactions &&
-      permissions.manage && { label: t.clearReactions, icon: "close", danger: true, run: () => confirmClear(message) },
+      permissions.manage && {
+        label: t.clearReactions,
+        icon: "close",
+        danger: true,
+        rare: true,
+        run: () => confirmClear(message),
+      },
     mayRemoveFile && {
       label: t.removeFile,
       icon: "file",
       danger: true,
+      rare: true,
       run: () => openDialog((close) => <RemoveAttachment message={message} onClose={close} />),
     },
     ...dangerous,
@@ -230,21 +240,18 @@ function MessageMenu({
   const common = [t.answer, t.react, t.edit, t.forward, t.copyText, t.viewReactions, t.copyLink, t.unread].map(
     (label) => items.find((item) => item && item !== "separator" && item.label === label),
   );
-  const short: MenuItems = [
-    ...compactItems([...own, ...common]).slice(0, shortMenuLength - (remove ? 1 : 0)),
-    { label: t.more, icon: "more", keepsOpen: true, run: () => setShort(false) },
-    "separator",
-    remove,
-  ];
+  const kept = compactItems([...own, ...leading, ...common]).slice(0, shortMenuLength - (remove ? 1 : 0));
+  const others = items.flatMap((item) =>
+    item === "separator" ? item : item && item !== remove && !kept.includes(item) ? rare(item) : [],
+  );
   const quick = permissions.react && <QuickReactions message={message} count={5} onCloseMenu={onClose} />;
   return (
     <Menu
-      key={String(isShort)}
       label={t.message}
       at={at}
       side="end"
       head={quick}
-      items={isShort ? short : items}
+      items={pressed ? [...kept, ...others, remove] : items}
       onClose={onClose}
     />
   );

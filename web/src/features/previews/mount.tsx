@@ -10,6 +10,7 @@ contribute("message-menu", ({ message }) => [
   mayRemoveEmbeds(message) && {
     label: getStrings(previewStrings).remove,
     icon: "close",
+    rare: true,
     run: ({ shiftKey }) => confirmRemoval(message, shiftKey),
   },
 ]);

@@ -43,6 +43,7 @@ contribute("channel-menu", ({ channel }) => [
   mayPublish({ channel }) && {
     label: getStrings(publicNoticeStrings).title,
     icon: "globe",
+    rare: true,
     run: () => openDialog((close) => <PublicationDialog channel={channel} onClose={close} />),
   },
 ]);

@@ -15,12 +15,13 @@ interface Offer {
   whole: string;
 }
 
-/** The values of the filter that is being typed, or else the filters. */
+/** The values of the filter that is being typed, or else the filters. Results leave no room for either. */
 function useOffers(text: string, scope: Scope, isSearched: boolean): Offer[] {
   const typed = isSearched ? undefined : termsOf(text).find(({ filter, end }) => filter && end === text.length);
   const key = useDebounced(typed ? `${typed.filter}:${typed.value}` : "");
   const [asked] = termsOf(key.replace(":", ':"'));
   const { data = [] } = useQuery(choicesQuery(scope, asked?.filter, asked?.value ?? ""));
+  if (isSearched) return [];
   if (!typed || typed.filter !== asked?.filter || data.length === 0) {
     return filters
       .filter((filter) => scope.guild || scope.place !== "here" || filter !== "in")
@@ -65,7 +66,7 @@ export function Field({ ref, text, scope, isSearched, onChange, onSubmit, childr
   });
   const press = (event: KeyboardEvent) => {
     if (event.key === "Enter" && list.marked) list.choose(list.marked);
-    else if (isSearched || !list.move(event)) return;
+    else if (!list.move(event)) return;
     event.preventDefault();
   };
   return (
@@ -86,13 +87,15 @@ export function Field({ ref, text, scope, isSearched, onChange, onSubmit, childr
         />
         {children}
       </Form>
-      <div className={isSearched ? "search-filters searched" : "search-filters"} {...list.listProps} tabIndex={-1}>
-        {offers.map((offer, index) => (
-          <button key={offer.label} type="button" {...list.optionProps(index)} tabIndex={-1} dir="auto">
-            {offer.label}
-          </button>
-        ))}
-      </div>
+      {offers.length > 0 && (
+        <div className="search-filters" {...list.listProps} tabIndex={-1}>
+          {offers.map((offer, index) => (
+            <button key={offer.label} type="button" {...list.optionProps(index)} tabIndex={-1} dir="auto">
+              {offer.label}
+            </button>
+          ))}
+        </div>
+      )}
     </>
   );
 }

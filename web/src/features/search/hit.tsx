@@ -29,13 +29,18 @@ export function Hit({ message, scope, isReturnedTo, onOpen }: HitProps) {
   const id = message.channel_id;
   const guild = scope.place === "here" ? scope.guild : message.guild_id;
   const channel = useChannel(id);
-  // The words may stand in the title alone.
-  const title = isThread(channel) ? channel?.name : message.thread_name;
-  const name = useValue(() => (channel ? client.store.titleOf(channel) : ""), [channel]);
+  const isInThread = isThread(channel);
+  // The words may stand in the title alone. A thread is often named after the message that started it.
+  const title = isInThread ? channel?.name : message.thread_name === message.content ? undefined : message.thread_name;
+  // The card has the thread's title, so the link names the channel above it.
+  const name = useValue(() => {
+    const named = isInThread ? client.store.channels.get(channel?.parent_id ?? "") : channel;
+    return named ? client.store.titleOf(named) : "";
+  }, [channel, isInThread]);
   const community = useValue(() => client.store.guilds.get(guild ?? "")?.name, [guild]);
   const pattern = useMemo(() => matchPattern(message), [message]);
   const body = useCallback((element: HTMLDivElement) => mark(element, pattern), [pattern]);
-  const isGone = useIsGone(message, isThread(channel) ? channel?.parent_id : undefined, guild);
+  const isGone = useIsGone(message, isInThread ? channel?.parent_id : undefined, guild);
   const link = useRef<HTMLAnchorElement>(null);
   useEffect(() => {
     if (isReturnedTo) link.current?.focus();
@@ -44,7 +49,8 @@ export function Hit({ message, scope, isReturnedTo, onOpen }: HitProps) {
   const label = () => {
     if (!name || (!guild && scope.place === "here")) return t.show;
     if (!guild) return t.showWith(name);
-    return community && scope.place !== "here" ? t.showInGuild({ channel: name, guild: community }) : t.showIn(name);
+    if (!community || scope.place === "here") return (isInThread ? t.showThread : t.showIn)(name);
+    return (isInThread ? t.showThreadInGuild : t.showInGuild)({ channel: name, guild: community });
   };
   return (
     <li className="search-hit">

@@ -1,5 +1,7 @@
 import { useEffect, useRef } from "react";
 import { searchStrings } from "strings/search";
+import { isForum, isPost } from "../../core/model/types";
+import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
 import { Icon } from "../../ui/icon";
 import { keysText } from "../../ui/keys-text";
@@ -20,7 +22,9 @@ function SearchButton({ guild, channel }: Origin) {
     document.querySelector<HTMLElement>(".search-button")?.focus();
   };
   const open = () => {
-    panel.set(<Search key={guild ?? channel} origin={{ guild, channel }} onClose={close} />);
+    const here = client.store.channels.peek(channel);
+    const forum = isForum(here) ? channel : (isPost(here) && here?.parent_id) || undefined;
+    panel.set(<Search key={forum ?? guild ?? channel} origin={{ guild, channel, forum }} onClose={close} />);
     document.querySelector<HTMLElement>(".search-panel input")?.focus();
   };
   useEffect(() => {

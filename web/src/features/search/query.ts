@@ -33,6 +33,12 @@ export function termsOf(text: string): Term[] {
   }));
 }
 
+/** A search without its filters. */
+export const wordsOf = (text: string): string =>
+  termsOf(text)
+    .flatMap(({ filter, whole }) => (filter ? [] : whole))
+    .join(" ");
+
 /** The search with some of its terms replaced. An empty replacement removes one. */
 export function rewritten(text: string, terms: readonly Term[], replace: (term: Term) => string): string {
   const all = termsOf(text).map((one) => (terms.some(({ start }) => start === one.start) ? replace(one) : one.whole));

@@ -6,12 +6,15 @@ import { client } from "../../core/start";
 export interface Origin {
   guild: Id | undefined;
   channel: Id;
+  /** The channel if it is a forum, or the forum of a post. */
+  forum?: Id | undefined;
 }
 
 /** `here` is the origin's guild, or else its conversation. */
 export const places = ["here", "directs", "everywhere"] as const;
 export type Place = (typeof places)[number];
 
+/** Where to search. With `forum`, only in its posts. */
 export interface Scope extends Origin {
   place: Place;
 }

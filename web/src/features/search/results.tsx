@@ -32,7 +32,13 @@ interface State {
  * Asks for one page, and again while the index is being built. Nothing is cached: a search that is repeated wants news.
  * A search that is continued `from` a place goes on until it has a hit.
  */
-function useFound(text: string, { guild, channel, place }: Scope, order: Order, offset: number, from: Id | undefined) {
+function useFound(
+  text: string,
+  { guild, channel, forum, place }: Scope,
+  order: Order,
+  offset: number,
+  from: Id | undefined,
+) {
   const [state, setState] = useState<State>({});
   // Names are looked up once for all pages.
   const understood = useRef<Promise<Reading> | null>(null);
@@ -45,6 +51,11 @@ function useFound(text: string, { guild, channel, place }: Scope, order: Order, 
         understood.current ??= read(text, (filter, name) => named(filter, name, scope));
         const reading = await understood.current;
         const query = new URLSearchParams(`${reading.parameters}&${orders[order]}&offset=${offset}`);
+        // `in:` names the channels itself.
+        if (forum && !query.has("channel_id")) {
+          query.set("channel_id", forum);
+          query.set("include_threads", "true");
+        }
         if (bound) query.set(order === "oldest" ? "min_id" : "max_id", bound);
         const found = await search(scope, `${query}`, stop.signal);
         if ("messages" in found) {
@@ -75,7 +86,7 @@ function useFound(text: string, { guild, channel, place }: Scope, order: Order, 
       unsubscribe();
       stop.abort();
     };
-  }, [text, guild, channel, place, order, offset, from]);
+  }, [text, guild, channel, forum, place, order, offset, from]);
   return state;
 }
 

@@ -1,23 +1,30 @@
-import { type KeyboardEvent, useEffect, useRef, useState } from "react";
+import { type KeyboardEvent, useCallback, useEffect, useRef, useState } from "react";
 import { searchStrings } from "strings/search";
+import { emit } from "../../core/event-bus";
 import { client } from "../../core/start";
 import { IconButton } from "../../ui/button";
+import { typingPauseMs } from "../../ui/debounced";
 import { isTouch, roomyScreen } from "../../ui/media";
 import { currentPath, reopenOnBack } from "../../ui/router";
+import { isShortcut } from "../../ui/shortcuts";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { panel } from "../slots/slots";
 import { Field } from "./field";
-import { type Origin, type Place, places } from "./request";
+import { wordsOf } from "./query";
+import { type Origin, type Place, places, type Scope } from "./request";
 import { type HitPosition, Results } from "./results";
 
 interface Asked {
   text: string;
-  place: Place;
+  place: Place | "forum";
 }
 
 /** The last search, for when the panel opens again. One that is not about its origin is kept wherever that is. */
-let last: Asked & { user?: string | undefined; origin?: string } = { text: "", place: "here" };
+let last: Asked & { user?: string | undefined; origin?: string; forum?: string | undefined } = {
+  text: "",
+  place: "here",
+};
 
 interface SearchProps {
   origin: Origin;
@@ -29,11 +36,28 @@ interface SearchProps {
 /** The panel with the field, its filters and the results. */
 export function Search({ origin, start, onClose }: SearchProps) {
   const t = useStrings(searchStrings);
-  const own = { user: client.store.me.get()?.id, origin: origin.guild ?? origin.channel };
-  const isKept = last.user === own.user && (last.origin === own.origin || (last.text && last.place !== "here"));
-  const [asked, setAsked] = useState({ ...(start ?? (isKept ? last : { text: "", place: places[0] })), round: 0 });
+  const { forum } = origin;
+  const own = { user: client.store.me.get()?.id, origin: origin.guild ?? origin.channel, forum };
+  const isAtPosts = forum === origin.channel;
+  const isKept =
+    last.user === own.user &&
+    (last.origin === own.origin || (last.text && last.place !== "here")) &&
+    // A forum's list starts with its own search, which no other place takes over.
+    (last.forum === forum || (!isAtPosts && last.place !== "forum"));
+  const fresh: Asked = { text: "", place: isAtPosts ? "forum" : "here" };
+  const [asked, setAsked] = useState({ ...(start ?? (isKept ? last : fresh)), round: 0 });
   const [text, setText] = useState(asked.text);
-  const scope = { ...origin, place: asked.place };
+  const scope: Scope =
+    asked.place === "forum" ? { ...origin, place: "here" } : { ...origin, forum: undefined, place: asked.place };
+  const words = scope.forum ? wordsOf(text) : "";
+  const narrowPosts = useCallback(
+    (write = false) => forum && emit("POSTS_SEARCHED", { channel_id: forum, words, write }),
+    [forum, words],
+  );
+  useEffect(() => {
+    const timer = setTimeout(narrowPosts, words ? typingPauseMs : 0);
+    return () => clearTimeout(timer);
+  }, [narrowPosts, words]);
   const [aside, field] = [useRef<HTMLElement>(null), useRef<HTMLInputElement>(null)];
   useEffect(() => {
     if (start) return;
@@ -71,6 +95,11 @@ export function Search({ origin, start, onClose }: SearchProps) {
       event.stopPropagation();
       onClose();
     }
+    if (isAtPosts && scope.forum && event.target === field.current && isShortcut(event, "write")) {
+      event.preventDefault();
+      onClose();
+      narrowPosts(true);
+    }
     const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     const stops = [...event.currentTarget.querySelectorAll<HTMLElement>("form input, .search-hit > a")];
     const at = stops.indexOf(event.target as HTMLElement);
@@ -88,7 +117,10 @@ export function Search({ origin, start, onClose }: SearchProps) {
         scope={scope}
         isSearched={isSearching && text === asked.text}
         onChange={setText}
-        onSubmit={() => submit(text)}
+        onSubmit={() => {
+          narrowPosts();
+          submit(text);
+        }}
       >
         <IconButton icon="close" label={t.close} onClick={onClose} />
       </Field>
@@ -109,7 +141,13 @@ export function Search({ origin, start, onClose }: SearchProps) {
   );
 }
 
-function PlaceChoice({ origin, value, onChange }: { origin: Origin; value: Place; onChange(place: Place): void }) {
+interface PlaceChoiceProps {
+  origin: Origin;
+  value: Asked["place"];
+  onChange(place: Asked["place"]): void;
+}
+
+function PlaceChoice({ origin, value, onChange }: PlaceChoiceProps) {
   const t = useStrings(searchStrings);
   // The panel stays open while the person goes to other conversations, so its own is named.
   const here = useValue(() => {
@@ -117,10 +155,12 @@ function PlaceChoice({ origin, value, onChange }: { origin: Origin; value: Place
     const channel = channels.get(origin.channel);
     return origin.guild ? guilds.get(origin.guild)?.name : channel && client.store.titleOf(channel);
   }, [origin]);
+  const forum = useValue(() => client.store.channels.get(origin.forum ?? "")?.name, [origin]);
   return (
     <label className="search-place">
       {t.place}
-      <select value={value} onChange={(event) => onChange(event.target.value as Place)}>
+      <select value={value} onChange={(event) => onChange(event.target.value as Asked["place"])}>
+        {origin.forum && <option value="forum">#{forum}</option>}
         {places.map((place) => (
           <option key={place} value={place}>
             {place === "here" ? here || t.conversation : t[place]}

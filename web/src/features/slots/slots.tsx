@@ -83,6 +83,8 @@ export type PickerTabProps = Slots["composer-tool"] & { onPicked(): void };
 /** The lists that a feature can add to: their subject, and their entries. */
 interface Lists {
   "message-menu": [Slots["message"], MenuItems[number]];
+  /** Above Reply: what people mostly open that menu for, where it applies. */
+  "message-menu-top": Lists["message-menu"];
   "guild-menu": [{ guild: Id }, MenuItems[number]];
   /** What counts in a community's badge beside its mentions. */
   "guild-badge": [{ guild: Id }, { count: number; label: string } | false];

@@ -1,0 +1,89 @@
+import { forumStrings } from "strings/forum";
+import { subscribe } from "../../core/event-bus";
+import { getStrings } from "../../core/i18n/strings";
+import { isPinned, pinnedFlag } from "../../core/model/forum";
+import { type Channel, type Id, isForum, isPost } from "../../core/model/types";
+import { channelPath, parseRoute } from "../../core/routes";
+import { client } from "../../core/start";
+import { roomyScreen } from "../../ui/media";
+import { currentPath, goBack, navigate } from "../../ui/router";
+import { isForPage, isShortcut } from "../../ui/shortcuts";
+import { toast } from "../../ui/toast";
+import { threadPath } from "../threads/actions";
+import { changePost, postPermissions } from "./requests";
+import { Visit } from "./visit";
+
+/** The next page is loaded when so few posts are left. */
+const reserve = 5;
+
+interface Place {
+  forum: Channel;
+  /** The post that is open, beside the list or in its place. */
+  post: Channel | undefined;
+}
+
+function currentPlace(): Place | undefined {
+  const route = parseRoute(currentPath.get());
+  // The inbox has its own list and keys.
+  if (route.at !== "channel" || route.isInbox) return undefined;
+  const { channels } = client.store;
+  const open = channels.peek(route.thread ?? route.channel ?? "");
+  const post = isPost(open) ? open : undefined;
+  const forum = channels.peek(post?.parent_id ?? route.channel ?? "");
+  return forum && isForum(forum) ? { forum, post } : undefined;
+}
+
+/** Opens the next or the previous post of the list. Somebody who came by a link has no list yet, and gets it first. */
+function step({ forum, post }: Place, from: Id | undefined, by: -1 | 1): void {
+  const visit = Visit.at(forum.id);
+  const next = client.store.channels.peek(visit?.neighbour(from, by) ?? "");
+  if (!visit) navigate(post && matchMedia(roomyScreen).matches ? threadPath(post) : channelPath(forum));
+  if (!visit || !next) return;
+  const list = visit.list.get();
+  if (list.posts.get().slice(-reserve).includes(next.id)) list.loadMore();
+  visit.open(next.id);
+  // Back leads to the list, and not through every post.
+  navigate(threadPath(next), post !== undefined);
+}
+
+/** Its row does not change and the next post opens, so a toast says what has happened. */
+async function close(post: Channel): Promise<void> {
+  if (post.thread_metadata?.archived || !(await changePost(post, { archived: true }))) return;
+  const t = getStrings(forumStrings);
+  // Closing also unpins.
+  const reopen = () => changePost(post, { archived: false, ...(isPinned(post) && { flags: pinnedFlag }) });
+  toast(t.closed(post.name ?? ""), { label: t.undo, run: reopen });
+}
+
+function onKey(event: KeyboardEvent): void {
+  const closes = isShortcut(event, "closePost");
+  const place = (closes || isShortcut(event, "post")) && isForPage(event) && currentPlace();
+  if (!place || !(event.target instanceof HTMLElement) || event.target.closest(".float")) return;
+  event.preventDefault();
+  const from = client.store.channels.peek(event.target.dataset.post ?? "") ?? place.post;
+  if (closes) {
+    // A key that is held must not close the whole list.
+    if (event.repeat || !from || !postPermissions(from).edit) return;
+    void close(from);
+  }
+  step(place, from?.id, event.key === "PageUp" ? -1 : 1);
+}
+
+/** Goes from a post's reply field to its row, or to the next one if the post has left the list. */
+function leaveField(): void {
+  const { forum, post } = currentPlace() ?? {};
+  if (!forum || !post || !document.activeElement?.matches(".composer textarea")) return;
+  if (!matchMedia(roomyScreen).matches) {
+    goBack(channelPath(forum));
+    return;
+  }
+  const row = (id: Id | undefined) => document.querySelector<HTMLElement>(`[data-post="${id}"]`);
+  (row(post.id) ?? row(Visit.at(forum.id)?.neighbour(post.id, 1)) ?? document.querySelector("main"))?.focus();
+}
+
+/** The keys for working through a forum. They have no letters, so that they also work in the reply field. */
+export function listenForPostKeys(): void {
+  document.addEventListener("keydown", onKey);
+  // The post takes this Escape first, to mark itself as read.
+  subscribe({ SHORTCUT: (action) => action === "escape" && queueMicrotask(leaveField) });
+}
