@@ -36,7 +36,7 @@ def test_a_zip_file_comes_in_and_writes_nowhere_else(target, tmp_path):
         archive.writestr("t_lk.json", text)
     (tmp_path / "windows.zip").write_bytes((tmp_path / "windows.zip").read_bytes().replace(b"t_lk", "tälk".encode("cp437")))
     said = flux(target, "import", "discord", tmp_path / "windows.zip", "--dry-run")
-    assert "1 message" in said and "lk.json: name not in UTF-8" in details(said)
+    assert "1 message" in said and "lk.json: name not in UTF-8" in said
 
     (tmp_path / "cut.zip").write_bytes((tmp_path / "Club (1).ZIP").read_bytes()[:60])
     assert "damaged" in details(bring(target, tmp_path / "cut.zip", owner, status=1))
