@@ -17,6 +17,7 @@ public struct WebClient: Sendable {
     /// The first segments of the client's own addresses; the first is that of `/`.
     private static let addresses: Set<Substring> = [
         "", "login", "register", "channels", "invite", "settings", "friends", "scheduled", "move", "proof", "template",
+        "inbox",
     ]
 
     var files: [String: WebFile]
