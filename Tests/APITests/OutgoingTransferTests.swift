@@ -46,6 +46,16 @@ struct OutgoingTransferTests {
         }
     }
 
+    @Test func aTransferCodingIsNotUnpacked() async throws {
+        let packed = "K\u{4}\0"  // The letter a.
+        let answer = "HTTP/1.1 200 OK\r\nTransfer-Encoding: deflate, chunked\r\n\r\n3\r\n\(packed)\r\n0\r\n\r\n"
+        try await serve(answer) { address, _ in
+            // libcurl 7 hands it over, and newer versions refuse it.
+            let response = try? await OutgoingHTTP().send(OutgoingRequest(.GET, address, chosenBy: .operator))
+            #expect(response == nil || response?.body == Array(packed.utf8))
+        }
+    }
+
     @Test func aLineBreakInAHeaderAndAnEndlessHeadFail() async throws {
         try await serve("HTTP/1.1 200 OK\r\n" + String(repeating: "A: b\r\n", count: 25_000)) { address, script in
             await #expect(throws: OutgoingError.failed("a header has a forbidden character")) {

@@ -55,6 +55,8 @@ final class RunningTransfer {
 
     private func setMessage(of request: HTTPTransfer.Request) {
         handle.set(CURLOPT_PATH_AS_IS, 1)
+        // libcurl 7 would unpack `Transfer-Encoding: gzip, gzip` unasked and without a limit, on the thread of all transfers.
+        handle.set(CURLOPT_HTTP_CONTENT_DECODING, 0)
         handle.set(CURLOPT_CUSTOMREQUEST, request.method.rawValue)
         switch request.body {
         case _ where request.method == .HEAD: handle.set(CURLOPT_NOBODY, 1)
