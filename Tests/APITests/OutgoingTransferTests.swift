@@ -56,6 +56,17 @@ struct OutgoingTransferTests {
         }
     }
 
+    @Test func abandonedLookupsAreLimitedUntilTheyEnd() {
+        var lookups = AbandonedLookups()
+        let start = NIODeadline.uptimeNanoseconds(0)
+        for _ in 0..<255 { lookups.add(at: start) }
+        #expect(lookups.hasRoom(at: start))
+        lookups.add(at: start)
+        #expect(!lookups.hasRoom(at: start + .seconds(29)) && lookups.hasRoom(at: start + .seconds(30)))
+        for _ in 0..<300 { lookups.add(at: start + .seconds(30)) }
+        #expect(!lookups.hasRoom(at: start + .seconds(59)))
+    }
+
     @Test func aLineBreakInAHeaderAndAnEndlessHeadFail() async throws {
         try await serve("HTTP/1.1 200 OK\r\n" + String(repeating: "A: b\r\n", count: 25_000)) { address, script in
             await #expect(throws: OutgoingError.failed("a header has a forbidden character")) {

@@ -32,6 +32,8 @@ final class CurlHandle {
 
     private(set) var hasOpenedSocket = false
     private(set) var hasRefusedAddress = false
+    /// Whether a lookup under `policy` has begun, and has given no address yet.
+    private(set) var isLookingUp = false
     private var lineBytes = 0
     private var lists: [UnsafeMutablePointer<curl_slist>?] = []
     private let errorText = UnsafeMutablePointer<CChar>.allocate(capacity: Int(CURL_ERROR_SIZE))
@@ -154,6 +156,11 @@ final class CurlHandle {
     }
 
     private func setConnectionCallbacks() {
+        let lookup: curl_resolver_start_callback = { _, _, context in
+            guard let handle = CurlHandle.from(context), handle.policy != nil else { return 0 }
+            handle.isLookingUp = AbandonedLookups.shared.withLockedValue { $0.hasRoom(at: .now()) }
+            return handle.isLookingUp ? 0 : 1
+        }
         let socket: curl_opensocket_callback = { context, _, target in
             target.flatMap { CurlHandle.from(context)?.openSocket(to: $0) } ?? -1
         }
@@ -171,10 +178,11 @@ final class CurlHandle {
             let goesOn = CurlHandle.from(context)?.onConnected(ends, Int(ownPort))
             return goesOn == true ? CURL_PREREQFUNC_OK : CURL_PREREQFUNC_ABORT
         }
+        note(flux_curl_set_lookup_callback(pointer, CURLOPT_RESOLVER_START_FUNCTION, lookup))
         note(flux_curl_set_socket_callback(pointer, CURLOPT_OPENSOCKETFUNCTION, socket))
         note(flux_curl_set_tls_callback(pointer, CURLOPT_SSL_CTX_FUNCTION, tls))
         note(flux_curl_set_request_callback(pointer, CURLOPT_PREREQFUNCTION, connected))
-        for option in [CURLOPT_OPENSOCKETDATA, CURLOPT_SSL_CTX_DATA, CURLOPT_PREREQDATA] {
+        for option in [CURLOPT_RESOLVER_START_DATA, CURLOPT_OPENSOCKETDATA, CURLOPT_SSL_CTX_DATA, CURLOPT_PREREQDATA] {
             set(option, pointer: Unmanaged.passUnretained(self).toOpaque())
         }
     }
@@ -182,6 +190,7 @@ final class CurlHandle {
     /// The guard against private addresses. It judges the very address that the socket is given, so a name cannot resolve differently
     /// between the check and the connection. After a refusal libcurl tries the name's next address.
     private func openSocket(to target: UnsafeMutablePointer<curl_sockaddr>) -> Int32? {
+        isLookingUp = false
         // Safe: the structure ends with a whole address of its family, although the field's type is shorter.
         let address = target.pointer(to: \.addr).flatMap { SocketAddress(copying: $0) }
         if let policy, address.map({ policy.allows(ClientAddress($0)) }) != true {

@@ -115,6 +115,9 @@ final class RunningTransfer {
             cache.noteIdleSocket(of: handle)
             return nil
         }
+        if handle.isLookingUp, code != CURLE_COULDNT_RESOLVE_HOST {
+            AbandonedLookups.shared.withLockedValue { $0.add(at: .now()) }
+        }
         let proxyFailure = ends == nil && code != CURLE_ABORTED_BY_CALLBACK ? proxy?.failure(code, of: handle) : nil
         let reason = code == CURLE_ABORTED_BY_CALLBACK ? "it was interrupted" : handle.reason(of: code)
         return TransferFailure(
