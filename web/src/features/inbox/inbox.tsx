@@ -31,6 +31,8 @@ export function InboxList() {
   const element = useRef<HTMLDivElement>(null);
   useInboxKeys(element);
   useEffect(() => () => undoSteps.set([]), []);
+  // An undo can fail, and put its step back, after the last visit has ended.
+  useEffect(() => undoSteps.set([]), []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the focus follows the open conversation
   useEffect(() => {
     if (!document.activeElement?.matches(".inbox [role=tab]")) focusList(element.current);

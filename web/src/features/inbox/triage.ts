@@ -1,4 +1,5 @@
 import { inboxStrings } from "strings/inbox";
+import { ApiError } from "../../core/api/api";
 import { listedChannels, listedGuilds, needsReading } from "../../core/channel-order";
 import { getStrings } from "../../core/i18n/strings";
 import { markUnread } from "../../core/mark-unread";
@@ -82,11 +83,18 @@ export function confirmMarkAllRead(): void {
 export function undoMarkRead(): void {
   const step = undoSteps.get().at(-1);
   if (!step) return;
-  undoSteps.update((steps) => steps.slice(0, -1));
   const exists = ({ id }: { id: Id }) => client.store.channels.peek(id);
   void tryOrToast(getStrings(inboxStrings).notUndone, async () => {
-    // One at a time, because "Mark all as read" may have covered hundreds.
-    for (const { id, mark, mentions } of step.before.filter(exists)) await markUnread(id, mark, mentions);
+    undoSteps.update((steps) => steps.filter((one) => one !== step));
+    try {
+      // One at a time, because "Mark all as read" may have covered hundreds.
+      for (const { id, mark, mentions } of step.before.filter(exists)) await markUnread(id, mark, mentions);
+    } catch (error) {
+      // Only the step knows the former marks. A refused one goes, because it would block the earlier ones.
+      const isTransient = error instanceof ApiError && (error.status === 0 || error.status >= 429);
+      if (isTransient) undoSteps.update((steps) => [...steps, step]);
+      throw error;
+    }
   });
   if (step.left && exists(step.left)) showPath(conversationPath(step.left));
 }
