@@ -36,6 +36,7 @@ public final class RealtimeServices: Sendable {
     let userLoading: BatchLoader<UserID, LoadedUser>
     let readyParts: BatchLoader<UserID, ReadyParts>
     let storedReadStates: BatchLoader<ReadStateRequest, [StoredReadState]>
+    let storedThreads: BatchLoader<[ChannelID], [Channel]>
     let storedMarks: BatchLoader<ReadStateRequest, [ChannelID: MessageID]>
     let badgeSources: BatchLoader<UserID, BadgeSources>
     let mentionLists: BatchLoader<[MentionCache.Key], [Snowflake: MentionList]>
@@ -119,6 +120,7 @@ public final class RealtimeServices: Sendable {
             try await readStates.count(lists: lists)
         }
         storedReadStates = BatchLoader { requests throws(StoreError) in try await readStates.find(requests) }
+        storedThreads = BatchLoader { lists throws(StoreError) in try await Threads(database).batch(lists: lists) }
         storedMarks = BatchLoader(gathers: true, atMost: .milliseconds(10)) { requests throws(StoreError) in
             try await readStates.marks(requests)
         }

@@ -105,7 +105,7 @@ const page = {
     return isIn();
   },
 
-  /** What a new tab has to open to hold the same. READY has no archived threads. */
+  /** What a new tab has to open to hold the same. READY has only the archived threads that are followed and unread. */
   place: () => ({
     channel: wanted,
     archived: [...store.channels.values()].filter((one) => one.thread_metadata?.archived).map(({ id }) => id),

@@ -182,7 +182,7 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case integrationDelete = 83
     /// `{nonce?, channels: [{id, last_seq, epoch}]}` answers op 102 (protocol 10.7).
     case watchAck = 84
-    /// `{guild_id, channel_id, last_message_id, deleted_up_to?}`, for sessions with `watch` (protocol 10.7).
+    /// `{guild_id, channel_id, last_message_id, deleted_up_to?, followed?}`, for sessions with `watch` (protocol 10.7).
     case channelUnread = 85
     /// `{guild_id, channel_id, message_id, mention_count}`, for sessions with `watch` (protocol 10.7).
     case mentionsUpdate = 86

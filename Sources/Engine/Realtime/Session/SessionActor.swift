@@ -285,7 +285,7 @@ distributed actor SessionActor: KeyedActor {
         }
     }
 
-    /// Adds the guilds' read states to those of the DMs. - Returns: nil for a bot.
+    /// Adds the guilds' read states to those of the DMs, and the unread archived threads. - Returns: nil for a bot.
     private func completeReadStates(of opening: inout UserOpening, _ guilds: [GuildID: GuildOpening]) async throws
         -> OpeningBadges?
     {
@@ -299,6 +299,9 @@ distributed actor SessionActor: KeyedActor {
         }
         let entries = badges.states.values.joined().map { (id: $0.state.channelID, json: $0.encoded()) }
         opening.sections[index].append(readStates: entries.sorted { $0.id < $1.id }.map(\.json))
+        if session.watchList != nil, let threads = try await loop.services.unreadThreads(in: badges) {
+            opening.sections.append(UserOpening.Section(name: "unread_threads", json: threads))
+        }
         return badges
     }
 

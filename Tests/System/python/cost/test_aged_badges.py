@@ -22,9 +22,11 @@ BADGES = """
     SELECT coalesce(jsonb_object_agg(c.id, jsonb_build_array(coalesce(r.last_message_id, 0)::text, coalesce(count, 0))), '{{}}')
     FROM channels c LEFT JOIN threads t USING (id) LEFT JOIN counts ON counts.channel_id = c.id
     LEFT JOIN read_states r ON r.channel_id = c.id AND r.user_id = {user}
-    WHERE coalesce(t.parent_id, c.id) IN ({visible}) AND (t.archived AND t.changed_at < now() - interval '30 days') IS NOT TRUE
+    WHERE coalesce(t.parent_id, c.id) IN ({visible}) AND ((t.archived AND t.changed_at < now() - interval '30 days') IS NOT TRUE
+            OR t.id IN (SELECT thread_id FROM thread_members WHERE user_id = {user})
+                AND EXISTS (SELECT FROM messages WHERE channel_id = c.id AND id > coalesce(r.last_message_id, 0) AND deleted_seq IS NULL))
         AND (r.user_id IS NOT NULL OR c.guild_id IS NULL OR count > 0
-            AND (t.id IS NULL OR NOT t.archived AND t.id IN (SELECT thread_id FROM thread_members WHERE user_id = {user})))"""
+            AND (t.id IS NULL OR t.id IN (SELECT thread_id FROM thread_members WHERE user_id = {user})))"""
 
 
 def compare(workshop, person):

@@ -6,6 +6,7 @@ from harness.client import Client, until
 from harness.conversations import befriend
 from harness.guilds import make_channel
 from harness.holds import Hold
+from harness.machine import sql
 from harness.messages import ack, say
 from harness.undo import undo
 from harness.watch import FUTURE, VIEW, watch
@@ -154,6 +155,36 @@ def test_a_thread_counts_while_it_is_followed_or_has_a_mark(club):
     tab.shows(thread, 0)
     ack(member, thread, first)
     tab.shows(thread, 1, first)
+
+
+def unread_threads(person):
+    return {one["id"]: one["member"]["user_id"] for one in ready(person).get("unread_threads", [])}
+
+
+@pytest.mark.parametrize("kind", [11, 12], ids=["public", "private"])
+@pytest.mark.parametrize("has_mark", [False, True])
+def test_an_archived_thread_stays_until_its_follower_has_read_it(club, cluster, kind, has_mark):
+    owner, member, channel = club.owner, club.member, make_channel(club)
+    thread = owner.post(f"/channels/{channel}/threads", {"name": "t", "type": kind})["id"]
+    owner.put(f"/channels/{thread}/thread-members/{member.id}")
+    first, last = say(owner, thread, "question", f"<@{member.id}> answer")
+    mark = first if has_mark else "0"
+    if has_mark:
+        ack(member, thread, first)
+    owner.patch(f"/channels/{thread}", {"archived": True})
+    sql(cluster.database, f"UPDATE threads SET changed_at = now() - interval '1 year' WHERE id = {thread}")
+    assert (unread_threads(member), stored(member, thread)) == ({thread: member.id}, (mark, 1))
+    assert "unread_threads" not in ready(owner)
+
+    owner.put(overwrite := f"/channels/{channel}/permissions/{member.id}", {"type": 1, "deny": VIEW})
+    assert (unread_threads(member), stored(member, thread)) == ({}, ("0", 0))
+    tab = Tab(member)
+    owner.delete(overwrite)
+    tab.session.expect("CHANNEL_UNREAD", channel_id=thread, last_message_id=last, followed=True)
+    tab.shows(thread, 1, mark)
+
+    ack(member, thread, last)
+    assert "unread_threads" not in ready(member)
 
 
 def test_a_role_counts_for_those_who_held_it(club):

@@ -29,6 +29,8 @@ export interface ChannelUnread {
   last_message_id: Id;
   /** All messages after `last_message_id` up to this one are deleted. */
   deleted_up_to?: Id;
+  /** It is an archived thread that the person follows, which the store may lack. */
+  followed?: true;
 }
 
 export interface MentionsUpdate {
@@ -72,6 +74,8 @@ export interface Ready {
   presences: WirePresence[];
   read_state: { entries: (ReadState & { id: Id })[] };
   deleted_tails?: ChannelUnread[];
+  /** The archived threads that the person follows and has not read. */
+  unread_threads?: Channel[];
   user_settings: Settings;
   user_guild_settings: { entries: GuildSettings[] };
   users: User[];

@@ -6,6 +6,7 @@ import { Notifier } from "../notifications/notifier";
 import type { Cell } from "../reactive";
 import type { ShownStore } from "../store/shown-store";
 import { snapshot } from "../store/snapshot";
+import { fetchUnreadThreads } from "../store/unread-threads";
 import { watchActivity } from "./activity";
 import { isDeleted } from "./deleted-mentions";
 import { ServiceWorkerClient } from "./service-worker";
@@ -36,6 +37,7 @@ export class BackgroundServices {
     this.#started = this.#worker.start((path) => notifications.open(path));
     watchActivity(onActivity);
     watchSleep(onWake);
+    fetchUnreadThreads(api, store.server);
   }
 
   onMessage(message: Message): void {

@@ -48,6 +48,10 @@ const reducers: { [Name in keyof GatewayEvents]?: (store: MemoryStore, d: Gatewa
     for (const { id, last_message_id, mention_count } of d.read_state.entries) {
       putReadState(store, id, last_message_id, mention_count);
     }
+    for (const thread of d.unread_threads ?? []) {
+      store.trackedThreads.put(thread.id, true);
+      putThread(store, thread);
+    }
     for (const tail of d.deleted_tails ?? []) putUnread(store, tail);
   },
 
@@ -310,7 +314,8 @@ export function putUser(store: MemoryStore, user: User): void {
   if (!known || keys.some((key) => known[key] !== user[key])) store.users.put(user.id, { ...known, ...user });
 }
 
-function putUnread(store: MemoryStore, { channel_id, last_message_id, deleted_up_to }: ChannelUnread): void {
+function putUnread(store: MemoryStore, { channel_id, last_message_id, deleted_up_to, followed }: ChannelUnread): void {
+  if (followed) store.trackedThreads.put(channel_id, true);
   if (last_message_id !== "0") advanceLastMessage(store, channel_id, last_message_id);
   if (deleted_up_to) store.deletedTails.put(channel_id, { channel_id, last_message_id, deleted_up_to });
 }
@@ -377,9 +382,8 @@ export function putThread(store: MemoryStore, thread: Channel): void {
     }
   }
   putChannel(store, whole);
-  // Without a mark, an archived thread has no read state. The server sends the count again when it wakes up.
-  if (whole.thread_metadata?.archived && !store.readStates.peek(whole.id)?.last_message_id) {
-    store.readStates.delete(whole.id);
+  if (known?.member && whole.thread_metadata?.archived && !known.thread_metadata?.archived) {
+    store.trackedThreads.put(whole.id, true);
   }
   if (thread.message_count !== undefined) store.threadSizes.put(thread.id, thread.message_count);
 }
@@ -443,6 +447,7 @@ function dropChannel(store: MemoryStore, id: Id): void {
     store.readStates,
     store.typists,
     store.deletedTails,
+    store.trackedThreads,
   ])
     table.delete(id);
 }

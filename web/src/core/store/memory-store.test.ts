@@ -229,6 +229,25 @@ test("an archived thread is unread only after a mark", () => {
   assert.equal(isUnread(), false);
 });
 
+test("a followed thread stays through archiving and a snapshot, until it is read", () => {
+  const store = setup();
+  const mention = message("40", { mentions: [me] });
+  const thread_metadata = { ...details, archived: true };
+  applyFake(store, "THREAD_CREATE", thread("40", { member: { flags: 0 } }));
+  applyFake(store, "MESSAGE_CREATE", mention);
+  applyFake(store, "THREAD_UPDATE", thread("40", { thread_metadata }));
+  // It was only fetched, so its mark is not known.
+  applyFake(store, "THREAD_CREATE", thread("41", { member: { flags: 0 }, last_message_id: mention.id, thread_metadata }));
+  const next = new MemoryStore();
+  applyFake(next, "READY", snapshot(store));
+  for (const one of [store, next]) {
+    const shown = () => [one.followedThreads("10").map(({ id }) => id), one.mentionCount()];
+    assert.deepEqual(shown(), [["40"], 1]);
+    applyFake(one, "MESSAGE_ACK", { channel_id: "40", message_id: mention.id });
+    assert.deepEqual(shown(), [[], 0]);
+  }
+});
+
 test("another's archived private thread goes with the permission to manage threads", () => {
   const store = setup();
   applyFake(store, "THREAD_CREATE", thread("40", { type: 12, thread_metadata: { ...details, archived: true } }));

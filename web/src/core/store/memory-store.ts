@@ -82,6 +82,8 @@ export abstract class BaseStore extends LiveTables implements Store {
   readonly threadSizes = new Table<number>();
   /** The deleted messages that a channel ended in. A head's last message may be one of them. */
   readonly deletedTails = new Table<ChannelUnread>();
+  /** The archived threads that are known to have no read mark if `readStates` has none. READY leaves out the marks of other old threads. */
+  readonly trackedThreads = new Table<true>();
   /** Ticks while the user is timed out in any guild, because permissions then depend on the time. */
   readonly permissionClock = new Cell(0);
   readonly roleView = new Cell<RoleView | undefined>(undefined);
@@ -133,7 +135,9 @@ export abstract class BaseStore extends LiveTables implements Store {
   followedThreads(channel: Id): readonly Channel[] {
     return this.threadsOf(channel).filter(
       ({ id, member, thread_metadata }) =>
-        member && !thread_metadata?.archived && (!this.roleView.get() || this.permissions({ channel: id })),
+        member &&
+        (!thread_metadata?.archived || this.#unreadInChannel(id).unread) &&
+        (!this.roleView.get() || this.permissions({ channel: id })),
     );
   }
 
@@ -256,8 +260,8 @@ export abstract class BaseStore extends LiveTables implements Store {
     if (!channel || channel.is_message_request || !(this.permissions({ channel: id }) & Permission.viewChannel))
       return unreadState(false, 0);
     const state = this.readStates.get(id);
-    // READY leaves out the marks of old threads, so a missing one does not mean unread (protocol 9.2).
-    if (channel.thread_metadata?.archived && !state?.last_message_id) return unreadState(false, 0);
+    if (channel.thread_metadata?.archived && !state?.last_message_id && !(channel.member && this.trackedThreads.get(id)))
+      return unreadState(false, 0);
     const mentions = state?.mention_count ?? 0;
     const last = this.lastMessage(id);
     const tail = this.deletedTails.get(id);

@@ -1,4 +1,4 @@
-import type { Id, User } from "../model/types";
+import type { Channel, Id, User } from "../model/types";
 import type { GuildCreate, Ready } from "../model/wire";
 import { liveTablesOf } from "./live-tables";
 import type { MemoryStore } from "./memory-store";
@@ -10,11 +10,12 @@ const maxMembers = 250;
 export function snapshot(store: MemoryStore): Ready | undefined {
   const user = store.me.get();
   if (!user) return undefined;
+  const isTracked = ({ id }: Channel) => store.trackedThreads.peek(id);
   const channels = (place: Id, index = store.channelIds) =>
     (index.peek(place) ?? []).flatMap((id) => {
       const channel = store.channels.peek(id);
-      // Scrolling through a forum brings thousands of archived posts. Only those that were opened are worth keeping.
-      if (!channel || (channel.thread_metadata?.archived && !store.readStates.peek(id))) return [];
+      // Scrolling through a forum brings thousands of archived posts. Only those that were opened or are unread are worth keeping.
+      if (!channel || (channel.thread_metadata?.archived && !store.readStates.peek(id) && !isTracked(channel))) return [];
       const { last = null, seq = 0, epoch = 0 } = store.heads.peek(id) ?? {};
       return [
         { ...channel, last_message_id: last, last_seq: seq, epoch, message_count: store.threadSizes.peek(id) ?? 0 },
@@ -49,6 +50,7 @@ export function snapshot(store: MemoryStore): Ready | undefined {
     presences: [],
     read_state: { entries: [...store.readStates.entries()].map(([id, state]) => ({ id, ...state })) },
     deleted_tails: [...store.deletedTails.values()],
+    unread_threads: guilds.flatMap(({ threads = [] }) => threads.filter(isTracked)),
     user_settings: store.settings.get(),
     user_guild_settings: { entries: [] },
     saved_tables: Object.fromEntries(liveTablesOf(store).map(([name, table]) => [name, [...table.entries()]])),

@@ -86,7 +86,7 @@ export interface Store extends LiveRows {
   channelsOf(guild: Id): readonly Channel[];
   /** A channel's known threads: all active ones, and the archived ones that were looked at. */
   threadsOf(channel: Id): readonly Channel[];
-  /** Its active threads that the person has joined. */
+  /** Its threads that the person has joined. An archived one is among them until it is read. */
   followedThreads(channel: Id): readonly Channel[];
   /** The settings of a channel, its parent and its parent's category, in that order. */
   notificationSettings(channel: Channel): readonly (NotificationSettings | undefined)[];

@@ -276,10 +276,13 @@ package final class RecountQueue {
             let tail = answer.deletedTail(including: deleted ?? MessageID(0))
             // A later message may have been withheld, because the session knew that the channel was unread.
             let newest = max(last, activity?.isVisible(to: guild) == true ? activity?.newest ?? last : last)
+            let isFollowed = answer.isFollowedArchive
             if let tail, tail.upTo >= newest {
-                if tail.upTo > answer.mark { subscriber.receive(.unread(tail, in: channel, of: guild.id)) }
+                if tail.upTo > answer.mark {
+                    subscriber.receive(.unread(tail, in: channel, of: guild.id, isFollowedArchive: isFollowed))
+                }
             } else if newest > answer.mark {
-                subscriber.receive(.unread(newest, in: channel, of: guild.id))
+                subscriber.receive(.unread(newest, in: channel, of: guild.id, isFollowedArchive: isFollowed))
             }
             if tail != nil || newest <= answer.mark { activity?.arm(guild) }
         }

@@ -52,14 +52,24 @@ extension StreamEvent {
         if case .log(let head, _, _)? = mark { head } else { .start(of: channel) }
     }
 
-    /// CHANNEL_UNREAD.
-    static func unread(_ newest: MessageID, in channel: ChannelID, of guild: GuildID) -> StreamEvent {
-        about(channel, of: guild, .channelUnread) { $0.field("last_message_id", newest) }
+    /// CHANNEL_UNREAD. - Parameter isFollowedArchive: whether it is an archived thread that the client should hold.
+    static func unread(_ newest: MessageID, in channel: ChannelID, of guild: GuildID, isFollowedArchive: Bool = false)
+        -> StreamEvent
+    {
+        about(channel, of: guild, .channelUnread) {
+            $0.field("last_message_id", newest)
+            if isFollowedArchive { $0.field("followed", true) }
+        }
     }
 
     /// CHANNEL_UNREAD, for a channel that ends in deleted messages.
-    static func unread(_ tail: DeletedTail, in channel: ChannelID, of guild: GuildID?) -> StreamEvent {
-        about(channel, of: guild, .channelUnread, tail.writeFields)
+    static func unread(_ tail: DeletedTail, in channel: ChannelID, of guild: GuildID?, isFollowedArchive: Bool = false)
+        -> StreamEvent
+    {
+        about(channel, of: guild, .channelUnread) {
+            tail.writeFields(to: &$0)
+            if isFollowedArchive { $0.field("followed", true) }
+        }
     }
 
     /// MENTIONS_UPDATE.

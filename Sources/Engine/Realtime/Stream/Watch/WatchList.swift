@@ -153,6 +153,8 @@ extension WatchOpening {
             roles: guild.roles, isLarge: guild.hasLazyMembers, mentions: guild.mentions, epoch: guild.position.epoch,
             arrival: arrival, readStates: badges.states[id]?.map(\.state) ?? [],
             countedUpTo: badges.countedUpTo[id] ?? MessageID(0), outdated: badges.outdated[id] ?? [])
+        // Only READY lists them.
+        if case .later = arrival { outdated += badges.unreadThreads[id]?.map(\.state.channelID) ?? [] }
     }
 }
 

@@ -40,7 +40,7 @@ package final class WatchRouter {
         guard let guild = list.guilds[guildID] else { return }
         (guild.roles, guild.isLarge) = (opening.roles, opening.isLarge)
         (guild.joinedAt, guild.countedUpTo) = (opening.mentions.since, opening.countedUpTo)
-        for id in opening.outdated { recounts.request(.start(of: id), for: guild, isReader: false) }
+        for id in opening.outdated { recounts.request(.start(of: id), for: guild, checksUnread: true, isReader: false) }
         var tails = opening.mentions.deletedTails
         var states: [ChannelID: ReadState]?
         switch opening.arrival {

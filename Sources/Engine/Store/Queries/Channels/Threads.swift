@@ -36,6 +36,13 @@ package struct Threads: Sendable {
         return ids.compactMap { found[$0] }
     }
 
+    /// The same for several callers. A thread that they share is read once.
+    package func batch(lists: [[ChannelID]]) async throws(StoreError) -> [[ChannelID]: [Channel]] {
+        let threads = try await batch(Array(Set(lists.joined())))
+        let byID = Dictionary(threads.map { ($0.id, $0) }) { first, _ in first }
+        return Dictionary(lists.map { list in (list, list.compactMap { byID[$0] }) }) { first, _ in first }
+    }
+
     /// Every thread of a channel, by growing id.
     package func all(in parent: ChannelID) async throws(StoreError) -> [Channel] {
         try await batch(ids(Queries.all, [.id(parent)]))

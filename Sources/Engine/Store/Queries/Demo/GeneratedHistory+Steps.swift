@@ -161,6 +161,7 @@ extension GeneratedHistory {
         """
 
     /// Each member last read some of the 30 first channels at some time: the 250 earliest members 20 of them, and the others 3.
+    /// They have read the threads that they wrote in, unless these were archived in the last month.
     private static let readStates = """
         INSERT INTO read_states (user_id, channel_id, last_message_id, version)
         SELECT user_id, channel_id, m.id, 1 FROM (
@@ -175,6 +176,11 @@ extension GeneratedHistory {
                     AND pg_temp.chance(c.key + p.n, 11) < CASE WHEN p.n <= 250 THEN 0.75 ELSE 0.11 END
             ) visits OFFSET 0
         ) marks JOIN demo_messages m USING (channel_id, seq) ORDER BY 1, 2;
+        INSERT INTO read_states (user_id, channel_id, last_message_id, version)
+        SELECT m.author_id, c.id, CASE WHEN idle_at < now() - interval '30 days' THEN last_id ELSE max(m.id) END, 1
+        FROM demo_heads c JOIN demo_messages m ON m.channel_id = c.id WHERE c.parent_id IS NOT NULL AND idle_at < now()
+        GROUP BY m.author_id, c.id, idle_at, last_id ORDER BY 1, 2
+        ON CONFLICT (user_id, channel_id) DO UPDATE SET last_message_id = greatest(read_states.last_message_id, excluded.last_message_id);
         INSERT INTO last_seen (user_id, seen_at)
         SELECT id, now() - (now() - pg_temp.time_of(joined)) * pg_temp.chance(n, seed) ^ 3 FROM demo_people, demo_server
         ON CONFLICT DO NOTHING;

@@ -5,24 +5,27 @@ package struct UnreadChannels: Sendable {
     /// How many of a person's most recently active DMs are counted.
     static let directLimit = 100
 
-    /// A channel, or an active thread that the person has joined, with a message that they have not read.
+    /// A channel, or a thread that the person has joined, with a message that they have not read.
     package struct Unread: Sendable {
         package let userID: UserID
         /// The channel, then its parents.
         package let path: [ChannelID]
         package let mentions: Int
+        /// Whoever views this one views it. For an archived thread, that is its channel.
+        package let viewedWith: ChannelID
     }
 
     private let database: Database
 
     package init(_ database: Database) { self.database = database }
 
-    /// The unread ones among channels of one guild, for some of its members. All share one look at the channels' ends.
+    /// The unread ones among channels of one guild and their `UnreadThreads`, for some of its members. All share one look at the
+    /// channels' ends.
     package func among(_ channels: Set<ChannelID>, of guildID: GuildID, for userIDs: [UserID]) async throws(StoreError)
         -> [Unread]
     {
         try await database.lookUp(Statement(Queries.among, [.id(guildID), .ids(channels), .ids(userIDs)])).list {
-            Unread(userID: try $0.id(0), path: try $0.ids(1), mentions: try $0.integer(2))
+            Unread(userID: try $0.id(0), path: try $0.ids(1), mentions: try $0.integer(2), viewedWith: try $0.id(3))
         }
     }
 
@@ -52,7 +55,7 @@ package struct UnreadChannels: Sendable {
                 FROM unnest($2) AS given (id)
                 CROSS JOIN LATERAL (SELECT * FROM channels WHERE id = given.id AND deleted_at IS NULL OFFSET 0) c
                 \(ChannelRow.heads))
-            SELECT member.user_id, c.path, \(ReadStates.Queries.badge(of: "member.user_id", after: "mark.id"))
+            SELECT member.user_id, c.path, \(ReadStates.Queries.badge(of: "member.user_id", after: "mark.id")), c.id
             FROM unnest($3) AS wanted (id)
             CROSS JOIN LATERAL (SELECT * FROM members WHERE guild_id = $1 AND user_id = wanted.id OFFSET 0) member
             JOIN ends c ON c.newest > 0 AND c.is_archived IS NOT TRUE
@@ -62,6 +65,17 @@ package struct UnreadChannels: Sendable {
                 OFFSET 0) AS mark (id)
             WHERE c.newest > mark.id
                 AND (c.is_archived IS NULL OR (SELECT true FROM thread_members WHERE thread_id = c.id AND user_id = wanted.id))
+            UNION ALL
+            SELECT member.user_id, c.id || parent.path, \(ReadStates.Queries.badge(of: "member.user_id", after: "mark.id")), parent.id
+            FROM unnest($3) AS wanted (id)
+            CROSS JOIN LATERAL (SELECT * FROM members WHERE guild_id = $1 AND user_id = wanted.id OFFSET 0) member
+            CROSS JOIN LATERAL (\(UnreadThreads.selection(of: "wanted.id"))) unread
+            JOIN ends parent ON parent.id = unread.parent_id
+            CROSS JOIN LATERAL (SELECT * FROM channels WHERE id = unread.id OFFSET 0) c
+            CROSS JOIN LATERAL (
+                SELECT coalesce((SELECT last_message_id FROM read_states WHERE user_id = wanted.id AND channel_id = c.id), 0)
+                OFFSET 0) AS mark (id)
+            WHERE c.kind <> 12 OR reads_private_thread(c.id, wanted.id)
             """, [.int8, .int8Array, .int8Array])
 
         static let settings = PreparedQuery(

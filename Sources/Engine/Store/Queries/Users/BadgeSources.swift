@@ -12,6 +12,8 @@ package struct BadgeSources: Sendable {
 
     package let userID: UserID
     package let marks: [ChannelID: MessageID]
+    /// The ids of `UnreadThreads`, by guild.
+    package var unreadThreads: [GuildID: [ChannelID]] = [:]
     let mentions: MentionList
     /// The person, and those whom they block.
     let ignoredAuthors: Set<UserID>
@@ -45,6 +47,11 @@ package struct BadgeSources: Sendable {
         let held: [Snowflake] = row[heldTargets]
         for at in stride(from: 0, to: held.count - 3, by: 4) {
             sources.addPeriod(of: held[at], in: held[at + 1], after: held[at + 2], upTo: held[at + 3])
+        }
+        let unread: [Snowflake] = row[
+            "ARRAY(SELECT unnest(ARRAY[guild_id, id]) FROM (\(UnreadThreads.selection(of: "wanted.id"))) unread)"]
+        for at in stride(from: 0, to: unread.count - 1, by: 2) {
+            sources.unreadThreads[unread[at], default: []].append(unread[at + 1])
         }
         return sources
     }

@@ -6,7 +6,7 @@ package struct MentionQuestion: Sendable, Hashable {
     package enum Search: UInt64, Sendable {
         /// Those with an unread mention, also by somebody blocked.
         case mentioned
-        /// Those with a read mark.
+        /// Those with a read mark, and the `UnreadThreads`.
         case marked
 
         package var id: ChannelID { ChannelID(rawValue) }
@@ -45,6 +45,8 @@ package struct MentionCount: Sendable, Equatable {
     package var parentID: ChannelID?
     /// Whether it is a private thread that the person has not joined.
     package var isClosed = false
+    /// Whether it is an archived thread that the person follows.
+    package var isFollowedArchive = false
     /// The number of the guild's last change.
     package var guildVersion = UInt64.max
     /// The channels and threads that a search has found, each with the channel that decides who may view it.
@@ -102,14 +104,14 @@ extension ReadStates {
 extension ReadStates.Queries {
     static let countColumns = Columns<(position: Int, MentionCount)> { row in
         let position: Int = row["asked.position"]
-        let isCounted =
-            "asked.user_id <> 0 AND (thread.id IS NULL OR mark.id IS NOT NULL OR thread.is_joined AND NOT thread.archived)"
+        let isCounted = "asked.user_id <> 0 AND (thread.id IS NULL OR mark.id IS NOT NULL OR thread.is_joined)"
         let mark = "coalesce(mark.id, 0)"
         let count: Int = row["CASE WHEN \(isCounted) THEN \(badge(of: "asked.user_id", after: mark)) ELSE 0 END"]
         var answer = MentionCount(count: count, head: row.read(LogHead.columns))
         (answer.mark, answer.deletedTail) = (row[mark], row.read(DeletedTail.columns))
         answer.parentID = row["CASE WHEN thread.id IS NOT NULL THEN c.parent_id END"]
         answer.isClosed = row["c.kind = 12 AND NOT reads_private_thread(c.id, asked.user_id)"]
+        answer.isFollowedArchive = row["(thread.is_joined AND thread.archived) IS TRUE"]
         answer.guildVersion = UInt64(bitPattern: row["coalesce((SELECT version FROM guilds WHERE id = c.guild_id), 0)"])
         return (position, answer)
     }
@@ -153,14 +155,19 @@ extension ReadStates.Queries {
                 SELECT n.target, m.* FROM newest n CROSS JOIN LATERAL (
                     SELECT channel_id, message_id FROM mentions WHERE target_id = n.target AND channel_id < n.channel_id
                     ORDER BY channel_id DESC, message_id DESC LIMIT 1) m)
-            SELECT channel_id FROM newest n WHERE message_id > greatest(\(arrival),
+            SELECT channel_id, (SELECT true FROM thread_members WHERE thread_id = n.channel_id AND user_id = asked.user_id) AS is_followed
+            FROM newest n WHERE message_id > greatest(\(arrival),
                 (SELECT last_message_id FROM read_states WHERE user_id = asked.user_id AND channel_id = n.channel_id))
             UNION
-            SELECT channel_id FROM read_states
+            SELECT id, true FROM (\(UnreadThreads.selection(of: "asked.user_id"))) unread
+            WHERE asked.search = \(MentionQuestion.Search.marked.rawValue) AND (asked.is_anywhere OR EXISTS (SELECT FROM below))
+            UNION
+            SELECT channel_id, false FROM read_states
             WHERE user_id = asked.user_id AND asked.search = \(MentionQuestion.Search.marked.rawValue)
                 AND (asked.is_anywhere OR EXISTS (SELECT FROM below))
                 AND (asked.is_anywhere OR (SELECT count(*) FROM below) = \(threadLimit) OR channel_id IN (SELECT id FROM below))) found
-        CROSS JOIN LATERAL (SELECT * FROM channels c WHERE id = found.channel_id AND \(isListed) OFFSET 0) c
+        CROSS JOIN LATERAL (
+            SELECT * FROM channels c WHERE id = found.channel_id AND deleted_at IS NULL AND (found.is_followed OR \(isRecent)) OFFSET 0) c
         WHERE c.guild_id = asked.guild_id AND (asked.is_anywhere OR c.parent_id = ANY ($5))
         """, [.int8Array, .int8Array, .int8Array, .boolArray, .int8Array])
 }

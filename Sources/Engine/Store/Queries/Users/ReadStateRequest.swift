@@ -6,6 +6,7 @@ package struct ReadStateRequest: Sendable, Hashable {
 
     package let userID: UserID
     /// Each with the last message that may count. With 0, all count in a DM or thread, and none in a guild's channel.
+    /// A thread that was archived long ago is left out then.
     package var channels: [ChannelID: MessageID] = [:]
 
     package init(userID: UserID) { self.userID = userID }
@@ -27,7 +28,8 @@ package struct ReadStateRequest: Sendable, Hashable {
         LEFT JOIN LATERAL (SELECT id, archived, changed_at FROM threads WHERE id = wanted.channel_id OFFSET 0) t ON true
         CROSS JOIN LATERAL (
             SELECT * FROM channels WHERE id = wanted.channel_id AND deleted_at IS NULL
-                AND (t.archived AND t.changed_at < now() - interval '\(ReadStates.archivedDays) days') IS NOT TRUE OFFSET 0) c
+                AND (wanted.up_to = 0 AND t.archived AND t.changed_at < now() - interval '\(ReadStates.archivedDays) days') IS NOT TRUE
+            OFFSET 0) c
         CROSS JOIN LATERAL (
             SELECT c.id, coalesce(max(last_message_id), 0), coalesce(max(mention_count), 0), coalesce(max(version), 0)
             FROM read_states WHERE user_id = wanted.id AND channel_id = c.id) k (channel_id, last_message_id, mention_count, version)
@@ -38,7 +40,7 @@ package struct ReadStateRequest: Sendable, Hashable {
 }
 
 extension ReadStates {
-    /// Leaves out deleted channels, threads archived long ago, and guilds that the person has left. A channel without a mark has the mark 0.
+    /// Leaves out deleted channels, and guilds that the person has left. A channel without a mark has the mark 0.
     package func find(_ requests: [ReadStateRequest]) async throws(StoreError) -> [ReadStateRequest: [StoredReadState]]
     {
         let asked = requests.indices.flatMap { index in requests[index].channels.map { (index: index, channel: $0) } }

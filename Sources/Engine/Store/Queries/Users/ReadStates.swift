@@ -6,7 +6,7 @@ public struct ReadStates: Sendable {
     public static let pageLimit = 20_000
     /// Where counting stops in one channel; clients show less.
     public static let countLimit = 1_000
-    /// How long an archived thread's read state is still listed, so that its last replies show as unread.
+    /// How long an archived thread's read state is still listed. That of one of the `UnreadThreads` always is.
     static let archivedDays = 30
 
     let database: Database
@@ -100,9 +100,9 @@ public struct ReadStates: Sendable {
         /// Below the ids of all messages since `members member` joined.
         static let arrival = "((floor(date_part('epoch', member.joined_at) * 1000)::bigint - 1420070400000) << 22)"
 
-        /// Whether `channels c` is a channel, or a thread that READY still lists.
-        static let isListed = """
-            c.deleted_at IS NULL AND (c.kind NOT IN (10, 11, 12) OR (
+        /// Whether `channels c` is a channel, or a thread that was not archived long ago.
+        static let isRecent = """
+            (c.kind NOT IN (10, 11, 12) OR (
                 SELECT archived AND changed_at < now() - interval '\(archivedDays) days' FROM threads WHERE id = c.id) IS NOT TRUE)
             """
 

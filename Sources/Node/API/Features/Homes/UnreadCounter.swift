@@ -49,7 +49,8 @@ struct UnreadCounter {
         }
         let (store, now) = (UnreadChannels(system.database), system.now())
         let all = try await store.among(Set(visible.values.joined()), of: guild.id, for: Array(visible.keys))
-        let unread = Dictionary(grouping: all.filter { visible[$0.userID]?.contains($0.path[0]) == true }, by: \.userID)
+        let unread = Dictionary(
+            grouping: all.filter { visible[$0.userID]?.contains($0.viewedWith) == true }, by: \.userID)
         let settings = unread.isEmpty ? [:] : try await store.settings(of: Array(unread.keys), for: guild.id)
         return visible.keys.reduce(into: [:]) { entries, userID in
             entries[userID] = .init(guild, unread: unread[userID] ?? [], settings: settings[userID] ?? [:], at: now)
