@@ -153,3 +153,14 @@ def test_on_a_phone(server, people):
     expect(rows).to_have_count(25)
     ada.call("PUT", f"/channels/{channel}/permissions/{guild}", {"type": 0, "deny": "1024"})
     expect(inbox).to_contain_text("No mentions")
+
+
+def test_a_draft_follows_the_account_until_it_is_sent(scene):
+    ada, _, place = scene()
+    path, empty = f"/users/@me/drafts/{place['channel']}", {"channel_id": place["channel"], "content": "", "title": ""}
+    ada.call("PUT", path, {"content": "From the phone"})
+    expect(field(ada.page)).to_have_value("From the phone")
+    field(ada.page).fill("From the desk")
+    ada.until(lambda: ada.call("PUT", path, {})["content"], "From the desk")
+    field(ada.page).press("Enter")
+    ada.until(lambda: ada.call("PUT", path, {}), empty)

@@ -192,7 +192,7 @@ import Testing
                 (.setRelationship(eve.userID), ["type": 2]), (.setNote(bob.userID), ["note": "n"]),
                 (.updateSettings, ["theme": "light"]), (.updateProfile, ["global_name": "Ada"]),
                 (.saveMessage(direct, MessageID(4)), .null), (.unsaveMessage(MessageID(4)), .null),
-                (.dismissMention(MessageID(4)), .null),
+                (.dismissMention(MessageID(4)), .null), (.setEntry(table: 12, direct), ["content": "c"]),
                 (.reminder(.set(direct, MessageID(5))), ["due_at": .null]),
             ]
             return operations.enumerated().map { number, command in

@@ -66,6 +66,21 @@ struct UserSubjectTests {
         #expect(counts == [1, 1, 0])
     }
 
+    @Test func aDraftReplacesOnlyTheTextThatItsWriterHasSeen() throws {
+        let stored = Array(#"{"content":"new","title":""}"#.utf8)
+        let full = state([.drafts: Dictionary(uniqueKeysWithValues: (1...100).map { (ChannelID($0), stored) })])
+        for stale in [["content": "mine"], ["previous": ["content": "old"]]] as [JSON] {
+            let plan = try full.setDraft(in: ChannelID(1), stale)
+            #expect(plan.changes.isEmpty)
+            #expect(try JSON.parse(plan.reply.body) == ["channel_id": "1", "content": "new", "title": ""])
+        }
+        let sent = try full.setDraft(in: ChannelID(1), ["previous": ["content": "new"]])
+        #expect(sent.changes == [.entry(.drafts, ChannelID(1), nil)])
+        #expect(throws: PersonalTable.drafts.whenFull) { try full.setDraft(in: ChannelID(101), ["content": "more"]) }
+        let long = JSON.string(String(repeating: "a", count: 8_001))
+        #expect(throws: APIError.self) { try full.setDraft(in: ChannelID(1), ["content": long]) }
+    }
+
     @Test func aReminderFiresOnlyWhilePendingAndReplacesTheOldestAtTheLimit() throws {
         func reminder(_ number: UInt64) -> Reminder {
             Reminder(

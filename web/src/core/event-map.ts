@@ -21,6 +21,7 @@ import type {
 } from "./model/types";
 import type {
   ChannelUnread,
+  DraftText,
   EventSummary,
   GuildCreate,
   MemberListUpdate,
@@ -140,6 +141,7 @@ export interface GatewayEvents {
   THREAD_UPDATE: Channel;
   TYPING_START: OfChannel<{ guild_id?: Id; user_id: Id; member?: Member }>;
   USER_GUILD_SETTINGS_UPDATE: GuildSettings;
+  USER_DRAFT_UPDATE: DraftText & { channel_id: Id };
   USER_NOTE_UPDATE: { id: Id; note: string };
   USER_REMOTES_UPDATE: { home?: { mentions: number; ringing: boolean; reachable: boolean } };
   USER_SETTINGS_UPDATE: Settings;

@@ -207,6 +207,9 @@ export class FluxClient implements Client {
         store: this.store,
         notifications: this.notifications,
         upgrade: this.upgrade,
+        drafts: this.drafts,
+        isOnline: () => this.isSynced.get() && this.connection.get().state === "open",
+        withLock,
         onActivity: (isActive) => this.#gateway.setActive(isActive),
         onWake: () => this.wake(),
       });

@@ -234,6 +234,8 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case guildSuspensionsUpdate = 135
     /// `{guild_id, member_count}` replaces the events of a change to many members (protocol 10.6).
     case guildMembersRefresh = 136
+    /// `{channel_id, content, title}`: the own draft in a channel. Both texts are empty if it is gone.
+    case userDraftUpdate = 137
     /// `{channel_id, guild_id, rolled_back_to}`: the events after that seq were never stored (protocol 10.5).
     case channelRollback = 120
     /// `{channel_id}`: fetch the read receipts again (protocol 10.3).
@@ -361,6 +363,7 @@ extension EventKind {
         case .webhooksUpdate: Traits("WEBHOOKS_UPDATE", bots: .with(.guildWebhooks))
         case .userSettingsUpdate: Traits("USER_SETTINGS_UPDATE", bots: .never)
         case .userGuildSettingsUpdate: Traits("USER_GUILD_SETTINGS_UPDATE", bots: .never)
+        case .userDraftUpdate: Traits("USER_DRAFT_UPDATE", bots: .never)
         case .userNoteUpdate: Traits("USER_NOTE_UPDATE", bots: .never)
         case .sessionsReplace: Traits("SESSIONS_REPLACE", bots: .never)
         case .guildAuditLogEntryCreate: Traits("GUILD_AUDIT_LOG_ENTRY_CREATE", bots: .with(.guildModeration))

@@ -23,6 +23,7 @@ extension UserState {
         case .updateGuildSettings(let id): return try updateGuildSettings(of: id, command.body, planning)
         case .note(let id): return try showNote(about: id)
         case .setNote(let id): return try setEntry(id, in: .notes, command.body, planning)
+        case .setEntry(PersonalTable.drafts.rawValue, let id): return try setDraft(in: id, command.body)
         case .setEntry(let number, let id):
             guard let table = PersonalTable(rawValue: number) else { throw .notCommitted }
             return try setEntry(id, in: table, command.body, planning)

@@ -61,7 +61,7 @@ EXEMPT = {
     "It concerns only the caller's own account.": """
         RECENT_MENTION_DELETE SAVED_MESSAGE_CREATE SAVED_MESSAGE_DELETE SCHEDULED_MESSAGE_UPDATE REMINDER_CREATE REMINDER_DELETE
         USER_REMOTES_UPDATE USER_UPDATE USER_SETTINGS_UPDATE USER_GUILD_SETTINGS_UPDATE USER_NOTE_UPDATE SESSIONS_REPLACE MESSAGE_ACK
-        RELATIONSHIP_ADD RELATIONSHIP_UPDATE RELATIONSHIP_REMOVE op:3""",
+        RELATIONSHIP_ADD RELATIONSHIP_UPDATE RELATIONSHIP_REMOVE USER_DRAFT_UPDATE op:3""",
     "It concerns only the caller's own application.": "APPLICATION_COMMAND_PERMISSIONS_UPDATE",
     "Its announcement is the same for everybody; test_alerts.py tries its alerts as an ordinary person, and after a demotion.": "ANNOUNCEMENT_UPDATE",
     "It answers the caller's own request, which has an entry.": """

@@ -45,6 +45,10 @@ route("GET /users/@me/archive/{code}", access=OWN_ACCOUNT, cost=NO_BODY, driver=
 route("GET /users/@me/connections", access=OWN_ACCOUNT, cost=NO_BODY, driver=Read("person"))
 route("POST /users/@me/delete",
       access=OWN_ACCOUNT, cost=lambda w: Valid(WRONG_PASSWORD, refusal=400), driver=Op(1, "visitor", "person", {"password": PASSWORD}, ends=True))
+route("PUT /users/@me/drafts/{channel}",
+      access=OWN_ACCOUNT,
+      cost=lambda w: {"content": "Hello", "title": "Hi", "previous": {"content": "", "title": ""}},
+      driver=Op(2, "text", "member", lambda d: {"content": d.one("", "a", "b"), "previous": {"content": d.one("", "a", "b")}}))
 route("PATCH /users/@me/guilds/{guild}/settings",
       access=OWN_ACCOUNT,
       cost=lambda w: {"channel_overrides": [{"channel_id": w.channel, "muted": True}]},

@@ -404,6 +404,7 @@ export interface Routes {
   "GET /users/@me/connections": { response: object[] };
   "POST /users/@me/delete": { body: { password?: string }; response: undefined };
   "GET /users/@me/deleted-guilds": { response: Array<{ id: Snowflake; name: string; icon: string | null; member_count: number; deleted_at: string; purge_at: string }> };
+  "PUT /users/@me/drafts/{}": { body: { content?: string; title?: string; previous?: { content?: string; title?: string } }; response: { channel_id: Snowflake; content: string; title: string } };
   "GET /users/@me/guilds": { query: { before?: Snowflake; after?: Snowflake; limit?: number; with_counts?: boolean }; response: GuildSummary[] };
   "DELETE /users/@me/guilds/{}": { response: undefined };
   "GET /users/@me/guilds/{}/member": { response: Member };

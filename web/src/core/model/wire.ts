@@ -33,6 +33,12 @@ export interface ChannelUnread {
   followed?: true;
 }
 
+/** The part of a draft that the account keeps. `title` is that of a new post. */
+export interface DraftText {
+  content: string;
+  title: string;
+}
+
 export interface MentionsUpdate {
   channel_id: Id;
   /** The read mark. */
@@ -76,6 +82,7 @@ export interface Ready {
   deleted_tails?: ChannelUnread[];
   /** The archived threads that the person follows and has not read. */
   unread_threads?: Channel[];
+  drafts?: (DraftText & { channel_id: Id })[];
   user_settings: Settings;
   user_guild_settings: { entries: GuildSettings[] };
   users: User[];

@@ -1,4 +1,5 @@
 import type { Id } from "../model/types";
+import { Cell } from "../reactive";
 import { Table } from "../store/table";
 import { type DraftStorage, noopDraftStorage } from "./draft-storage";
 import type { Draft } from "./outbox";
@@ -8,6 +9,8 @@ const saveDelayMs = 500;
 
 /** The unsent drafts of channels: text, reply and files. They survive a channel switch, a reload and a closed tab. */
 export class LocalDrafts {
+  /** Whether the stored drafts of a login have been read. */
+  readonly isOpen = new Cell(false);
   readonly #drafts = new Table<Draft>();
   readonly #dirty = new Set<Id>();
   /** The channels whose draft was changed on this page: that counts more than what the disk brings. */
@@ -89,10 +92,12 @@ export class LocalDrafts {
     if (storage !== this.#storage) return;
     for (const [channel, draft] of drafts) if (!this.#changed.has(channel)) this.#drafts.put(channel, draft);
     this.flush();
+    this.isOpen.set(true);
   }
 
   /** The login is over. */
   close(): void {
+    this.isOpen.set(false);
     this.flush();
     this.#storage = noopDraftStorage;
     this.#drafts.clear();

@@ -3,7 +3,10 @@ import type { Id, Message } from "../model/types";
 import type { Ready } from "../model/wire";
 import type { LocalNotifications } from "../notifications/local-notifications";
 import { Notifier } from "../notifications/notifier";
+import { DraftSync } from "../outbox/draft-sync";
+import type { LocalDrafts } from "../outbox/local-drafts";
 import type { Cell } from "../reactive";
+import { browserStorage } from "../storage";
 import type { ShownStore } from "../store/shown-store";
 import { snapshot } from "../store/snapshot";
 import { fetchUnreadThreads } from "../store/unread-threads";
@@ -17,11 +20,14 @@ interface BackgroundDeps {
   readonly store: ShownStore;
   readonly notifications: LocalNotifications;
   readonly upgrade: Cell<(() => void) | null>;
+  readonly drafts: LocalDrafts;
+  isOnline(): boolean;
+  withLock(name: string, task: () => Promise<void>): Promise<void>;
   onActivity(present: boolean): void;
   onWake(): void;
 }
 
-/** The service worker, the notifier, the snapshot, and idle and sleep detection. They load after the first channel. */
+/** The service worker, the notifier, the snapshot, the exchange of drafts, and idle and sleep detection. They load after the first channel. */
 export class BackgroundServices {
   readonly #api: Api;
   readonly #store: ShownStore;
@@ -29,7 +35,7 @@ export class BackgroundServices {
   readonly #notifier: Notifier;
   readonly #started: Promise<void>;
 
-  constructor({ api, store, notifications, upgrade, onActivity, onWake }: BackgroundDeps) {
+  constructor({ api, store, notifications, upgrade, drafts, isOnline, withLock, onActivity, onWake }: BackgroundDeps) {
     this.#api = api;
     this.#store = store;
     this.#worker = new ServiceWorkerClient(upgrade);
@@ -38,6 +44,16 @@ export class BackgroundServices {
     watchActivity(onActivity);
     watchSleep(onWake);
     fetchUnreadThreads(api, store.server);
+    const sync = new DraftSync({
+      drafts,
+      shared: store.sharedDrafts,
+      storage: browserStorage,
+      user: () => (isOnline() ? store.me.get()?.id : undefined),
+      put: (channel, body) => api.put(`/users/@me/drafts/${channel}`, body),
+      withLock: (task) => withLock("drafts", task),
+    });
+    // The person may be turning to another device.
+    document.addEventListener("visibilitychange", () => document.hidden && sync.sync());
   }
 
   onMessage(message: Message): void {

@@ -1,6 +1,6 @@
 import type { GatewayEvents } from "../event-map";
 import type { GuildSettings, Id } from "../model/types";
-import type { EventSummary, LiveGuildFields, VoiceStatus } from "../model/wire";
+import type { DraftText, EventSummary, LiveGuildFields, VoiceStatus } from "../model/wire";
 import { Table } from "./table";
 
 /** A table with its handlers, by the name of a gateway event. */
@@ -59,6 +59,13 @@ export class LiveTables {
       for (const entry of d.user_guild_settings.entries) table.put(entry.guild_id ?? "", entry);
     },
     USER_GUILD_SETTINGS_UPDATE: (table, d) => table.put(d.guild_id ?? "", d),
+  });
+  /** The account's drafts, by channel. The message field reads `client.drafts`, which `DraftSync` keeps equal to these. */
+  readonly sharedDrafts = new LiveTable<DraftText>({
+    READY(table, d) {
+      for (const draft of d.drafts ?? []) table.put(draft.channel_id, draft);
+    },
+    USER_DRAFT_UPDATE: (table, d) => (d.content || d.title ? table.put(d.channel_id, d) : table.delete(d.channel_id)),
   });
   /** The statuses of voice channels, by guild and then by channel. A channel that is deleted or hidden has its status cleared first. */
   readonly voiceStatuses = new LiveTable<Statuses>({

@@ -237,7 +237,11 @@ test("a followed thread stays through archiving and a snapshot, until it is read
   applyFake(store, "MESSAGE_CREATE", mention);
   applyFake(store, "THREAD_UPDATE", thread("40", { thread_metadata }));
   // It was only fetched, so its mark is not known.
-  applyFake(store, "THREAD_CREATE", thread("41", { member: { flags: 0 }, last_message_id: mention.id, thread_metadata }));
+  applyFake(
+    store,
+    "THREAD_CREATE",
+    thread("41", { member: { flags: 0 }, last_message_id: mention.id, thread_metadata }),
+  );
   const next = new MemoryStore();
   applyFake(next, "READY", snapshot(store));
   for (const one of [store, next]) {

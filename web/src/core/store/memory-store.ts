@@ -260,7 +260,11 @@ export abstract class BaseStore extends LiveTables implements Store {
     if (!channel || channel.is_message_request || !(this.permissions({ channel: id }) & Permission.viewChannel))
       return unreadState(false, 0);
     const state = this.readStates.get(id);
-    if (channel.thread_metadata?.archived && !state?.last_message_id && !(channel.member && this.trackedThreads.get(id)))
+    if (
+      channel.thread_metadata?.archived &&
+      !state?.last_message_id &&
+      !(channel.member && this.trackedThreads.get(id))
+    )
       return unreadState(false, 0);
     const mentions = state?.mention_count ?? 0;
     const last = this.lastMessage(id);

@@ -15,7 +15,8 @@ export function snapshot(store: MemoryStore): Ready | undefined {
     (index.peek(place) ?? []).flatMap((id) => {
       const channel = store.channels.peek(id);
       // Scrolling through a forum brings thousands of archived posts. Only those that were opened or are unread are worth keeping.
-      if (!channel || (channel.thread_metadata?.archived && !store.readStates.peek(id) && !isTracked(channel))) return [];
+      if (!channel || (channel.thread_metadata?.archived && !store.readStates.peek(id) && !isTracked(channel)))
+        return [];
       const { last = null, seq = 0, epoch = 0 } = store.heads.peek(id) ?? {};
       return [
         { ...channel, last_message_id: last, last_seq: seq, epoch, message_count: store.threadSizes.peek(id) ?? 0 },

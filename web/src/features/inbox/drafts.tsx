@@ -1,5 +1,6 @@
 import { inboxStrings } from "strings/inbox";
 import type { Id } from "../../core/model/types";
+import { isSameText, noText, textOf } from "../../core/outbox/draft-text";
 import { client } from "../../core/start";
 import { IconButton } from "../../ui/button";
 import { useStrings } from "../../ui/strings";
@@ -11,7 +12,7 @@ import { useChannel } from "../message-card/card";
 import { conversationPath } from "./navigation";
 import { PlaceName, RowLink } from "./row";
 
-/** The drafts that this browser has. */
+/** The drafts of all the person's devices. */
 export function Drafts() {
   const t = useStrings(inboxStrings);
   const channels = useValue(() => client.drafts.channels(), []);
@@ -36,6 +37,7 @@ function Row({ id }: { id: Id }) {
     () => (channel ? excerpt(draft.content, namesIn(channel.guild_id), 300) : draft.content),
     [draft, channel],
   );
+  const isShared = useValue(() => isSameText(textOf(draft), client.store.sharedDrafts.get(id) ?? noText), [draft, id]);
   const remove = () => {
     client.drafts.set(id, { content: "", files: [] });
     toast(t.draftDeleted, { label: t.undo, run: () => client.drafts.has(id) || client.drafts.set(id, draft) });
@@ -50,6 +52,7 @@ function Row({ id }: { id: Id }) {
         ) : (
           <b>{t.noChannel}</b>
         )}
+        {!isShared && <span className="tag">{t.draftIsLocal}</span>}
         <IconButton icon="delete" label={t.deleteDraft} onClick={remove} />
       </div>
       <p className="inbox-text" dir="auto">

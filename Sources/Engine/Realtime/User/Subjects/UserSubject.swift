@@ -37,8 +37,11 @@ extension PersonalTable {
         case .dismissedMentions: .dismissedMentions
         case .reminders: .reminders
         case .messageRequests: .messageRequests
+        case .drafts: .drafts
         }
     }
+
+    var whenFull: APIError { APIError(status: 400, code: 0, message: "Maximum number of \(name) reached (\(limit))") }
 }
 
 extension UserState {
@@ -48,8 +51,7 @@ extension UserState {
         -> UserPlan
     {
         let value = try table.subject.value(id, body, planning)
-        let full = APIError(status: 400, code: 0, message: "Maximum number of \(table.name) reached (\(table.limit))")
-        return UserPlan(changes: try changes(setting: id, to: value, in: table, whenFull: full))
+        return UserPlan(changes: try changes(setting: id, to: value, in: table, whenFull: table.whenFull))
     }
 
     /// The changes that set a value, or remove it for nil. There are none if it stands already.

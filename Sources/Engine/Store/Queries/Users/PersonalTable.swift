@@ -11,6 +11,7 @@ public enum PersonalTable: UInt8, Sendable, CaseIterable {
     case dismissedMentions = 9
     case reminders = 10
     case messageRequests = 11
+    case drafts = 12
 
     private var declaration: Definition {
         switch self {
@@ -28,6 +29,10 @@ public enum PersonalTable: UInt8, Sendable, CaseIterable {
         case .reminders:
             Definition("reminders", key: "subject_id", value: "reminder", isJSON: true, limit: 200, guild: .orphaned)
         case .messageRequests: Definition("message_requests", key: "channel_id", value: "sender_id", limit: 1_000)
+        case .drafts:
+            Definition(
+                "drafts", key: "channel_id", value: "draft", isJSON: true, limit: 100,
+                guild: .keep("the person's own unsent words"))
         }
     }
 

@@ -1,5 +1,6 @@
 import FluxCommands
 import FluxCore
+import FluxStore
 import HTTPTypes
 
 /// Users, profiles, settings and the guilds of a user (protocol 5.2).
@@ -97,6 +98,21 @@ public struct UserFeature: Feature {
         ) { request in
             try await services.perform(.setNote(request.id("user")), request, body: request.json())
         }
+        Route(
+            .put, "/users/@me/drafts/{channel}", "Save a draft", access: .person,
+            body: [
+                "content?": .string(0, 8_000), "title?": .string(0, 500),
+                "previous?": ["content?": .string(0, 8_000), "title?": .string(0, 500)],
+            ],
+            response: ["channel_id": .id, "content": .text, "title": .text],
+            notes: """
+                The draft changes only if it equals `previous`, and the response is what stands afterwards. \
+                A missing text is empty, and an empty draft is deleted. `title` is that of a new post. A person has at most 100 drafts.
+                """
+        ) { request in
+            try await services.perform(
+                .setEntry(table: PersonalTable.drafts.rawValue, request.id("channel")), request, body: request.json())
+        }.needing(.seven)
         RelationshipRoutes(services: services).routes
         MentionRoutes(services: services).routes
         SavedMessageRoutes(services: services).routes
