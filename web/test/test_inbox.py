@@ -21,6 +21,7 @@ def test_catching_up_by_keyboard(server, people):
     direct = ada.direct(bob)
     for place, text in [(news, "Snow"), (huts, "Open"), (thread, "The red one"), (thread, "Or the blue"), (far, f"{at_bob} sing"), (direct, "Hello")]:
         ada.call("POST", f"/channels/{place}/messages", {"content": text})
+    bob.call("PATCH", "/users/@me/settings", {"favorite_1": True})
     page = bob.go(f"/channels/{guild}/{channel}")
     inbox, press = inbox_of(page), page.keyboard.press
     rows, opened = inbox.get_by_role("listitem"), inbox.locator("[aria-current]")
@@ -29,6 +30,7 @@ def test_catching_up_by_keyboard(server, people):
     item(page, "Add to favorites").click()
     expect(page.get_by_role("region", name="Favorites").get_by_role("link")).to_contain_text("huts")
     bob.until(lambda: bob.call("GET", "/users/@me/settings").get(f"favorite_{huts}"), True)
+    assert "favorite_1" not in bob.call("GET", "/users/@me/settings"), "a channel that is gone stays no favorite"
     page.get_by_role("button", name="Inbox").click()
     expect(inbox.get_by_role("heading", level=2)).to_have_text(["Mentions and direct messages 2", "Followed threads 1", "Favorites 1", "Channels 1"])
     expect(rows).to_contain_text(["Hello", "Choir", "The red one2 new", "#huts", "#news"])

@@ -163,7 +163,10 @@ import Testing
         ),
         (.updateGuildSettings(GuildID(7)), ["muted": true, "message_notifications": 1, "channel_overrides": []]),
         (.setNote(UserID(2)), ["note": "n"]),
-        (.setEntry(table: 12, ChannelID(3)), ["content": "c", "title": "t", "previous": ["content": "", "title": ""]]),
+        (
+            .setEntry(table: 12, ChannelID(3)),
+            ["content": "c", "title": "t", "previous": ["content": "", "title": ""]]
+        ),
         (.saveMessage(ChannelID(3), MessageID(4)), [:]),
         (.dismissMention(MessageID(4)), [:]),
         (.reminder(.set(ChannelID(3), MessageID(4))), ["due_at": .null]),

@@ -154,6 +154,11 @@ struct UserStateTests {
         #expect(throws: APIError.self) { try world.perform(.updateSettings, by: ada, ["custom_status": "no"]) }
     }
 
+    @Test func aRemovedSettingTakesNoRoom() throws {
+        let settings = UserSettings(stored: Array(#"{"a":null,"b":true,"c":false}"#.utf8))
+        #expect(try settings.merging(JSONObject([.init(key: "b", value: .null)])).json == ["c": false])
+    }
+
     /// The settings that clients look for exist before anything is set, and nobody can reset them to null.
     @Test func settingsHaveDefaults() throws {
         var world = PeerWorld()

@@ -15,7 +15,7 @@ package struct UserSettings: Sendable, Equatable {
         object = bytes.flatMap { try? JSON.parse($0) }?.objectValue ?? JSONObject()
     }
 
-    /// The stored form: every setting that was ever set.
+    /// The stored form: the settings that are set.
     var json: JSON { .object(object) }
 
     /// Returns the settings as clients see them: the keys that they look for are there, set or not (protocol 9.5).
@@ -104,10 +104,10 @@ package struct UserSettings: Sendable, Equatable {
         return end
     }
 
-    /// The settings with the members of `patch` in place of theirs, each as a whole: one level deep.
+    /// The settings with the members of `patch` in place of theirs, each as a whole: one level deep. Null removes a key.
     func merging(_ patch: JSONObject) throws(APIError) -> UserSettings {
         try Self.check(patch)
-        let merged = object.merging(patch)
+        let merged = JSONObject(object.merging(patch).members.filter { !$0.value.isNull })
         guard JSON.object(merged).encoded().count <= Self.byteLimit else { throw .tooLarge(limit: Self.byteLimit) }
         return UserSettings(merged)
     }

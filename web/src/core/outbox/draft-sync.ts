@@ -91,7 +91,7 @@ export class DraftSync {
     const { drafts } = this.#deps;
     this.#write(user, channel, { base, sent });
     const answer = await this.#deps.put(channel, { ...sent, previous: base }).catch((error: ApiError) => {
-      if (error.status !== 400) throw error;
+      if (error.status !== 400 && error.status !== 413) throw error;
     });
     // A logout has emptied the browser meanwhile.
     if (!drafts.isOpen.get()) return;

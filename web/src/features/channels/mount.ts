@@ -3,7 +3,7 @@ import { channelStrings } from "strings/channel";
 import { sidebarStrings } from "strings/sidebar";
 import { saveGuildSettings, saveSettings } from "../../core/actions";
 import { getStrings } from "../../core/i18n/strings";
-import { ChannelType, type GuildSettings } from "../../core/model/types";
+import { ChannelType, type GuildSettings, type Settings } from "../../core/model/types";
 import { client } from "../../core/start";
 import { favoriteKey, isFavorite } from "../../core/store/favorites";
 import { tryOrToast } from "../../ui/toast";
@@ -29,11 +29,23 @@ contribute("guild-menu", ({ guild }) => {
   ];
 });
 
+/** The change that removes the favorites whose channels are gone. It goes with each new choice, so they cannot fill the settings. */
+function lostFavorites(): Settings {
+  const { store } = client;
+  // The store may lack channels that exist.
+  if (!client.isSynced.get() || [...store.guilds.values()].some(({ unavailable }) => unavailable)) return {};
+  const lost = Object.keys(store.settings.get()).filter((key) => {
+    const channel = /^favorite_(\d+)$/.exec(key)?.[1];
+    return channel && !store.channels.peek(channel);
+  });
+  return Object.fromEntries(lost.map((key) => [key, null]));
+}
+
 contribute("channel-menu", ({ channel: id, guild }) => {
   const channel = client.store.channels.get(id);
   if (!guild || !channel || channel.thread_metadata || channel.type === ChannelType.category) return [];
   const t = getStrings(channelStrings);
   const isOn = isFavorite(client.store.settings.get(), id);
-  const save = () => saveSettings({ [favoriteKey(id)]: isOn ? null : true });
+  const save = () => saveSettings({ ...lostFavorites(), [favoriteKey(id)]: isOn ? null : true });
   return [{ label: isOn ? t.unfavorite : t.favorite, icon: "star", run: () => tryOrToast(t.notKept, save) }];
 });
