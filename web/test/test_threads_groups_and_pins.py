@@ -80,7 +80,7 @@ def test_a_thread_from_its_start_to_its_end(two):
     expect(listed(ben.page, "Ropes")).to_contain_text("unread")
 
     press(ada.page, "Thread options", "Archived")
-    expect(listed(ben.page, "Ropes")).to_have_count(0)
+    expect(listed(ben.page, "Ropes")).to_contain_text("unread")
     press(ben.page, "Threads")
     ben.page.get_by_role("tab", name="Archived", exact=True).click()
     archived = ben.page.get_by_role("dialog").get_by_role("link", name="Ropes")

@@ -115,9 +115,11 @@ extension GeneratedHistory {
         SELECT id, pg_temp.time_of(id), CASE WHEN idle_at < now() THEN idle_at ELSE pg_temp.time_of(id) END, last_id,
             size - is_post::integer, size - is_post::integer, 4320, idle_at < now(), parent_id, false
         FROM demo_heads WHERE parent_id IS NOT NULL ORDER BY id;
-        INSERT INTO thread_members (thread_id, user_id, joined_at, only_follows)
-        SELECT c.id, m.author_id, pg_temp.time_of(min(m.id)), false FROM demo_heads c JOIN demo_messages m ON m.channel_id = c.id
-        WHERE c.parent_id IS NOT NULL GROUP BY 1, 2 ORDER BY 1, 2;
+        INSERT INTO thread_members (thread_id, user_id, joined_at, only_follows, last_message_id, archived_at)
+        SELECT c.id, m.author_id, pg_temp.time_of(min(m.id)), false, CASE WHEN idle_at < now() THEN last_id END,
+            CASE WHEN idle_at < now() THEN idle_at END
+        FROM demo_heads c JOIN demo_messages m ON m.channel_id = c.id
+        WHERE c.parent_id IS NOT NULL GROUP BY 1, 2, idle_at, last_id ORDER BY 1, 2;
         INSERT INTO posts (id, forum_id, last_message_id, answer_id, archived_at, is_pinned, tags)
         SELECT c.id, c.parent_id, last_id, CASE WHEN pg_temp.chance(key, 7) < 0.6 THEN nullif(last_id, c.id) END,
             CASE WHEN idle_at < now() THEN idle_at END, false,
@@ -164,7 +166,7 @@ extension GeneratedHistory {
     /// They have read the threads that they wrote in, unless these were archived in the last month.
     private static let readStates = """
         INSERT INTO read_states (user_id, channel_id, last_message_id, version)
-        SELECT user_id, channel_id, m.id, 1 FROM (
+        SELECT user_id, channel_id, max(id), 1 FROM (SELECT user_id, channel_id, m.id FROM (
             SELECT user_id, id AS channel_id, least(size, floor((read_at - since)::float8 / (until - since) * size))::integer AS seq FROM (
                 SELECT r.id AS user_id, c.id, size, since, c.until, r.until AS read_at FROM demo_readers r, demo_heads c
                 WHERE (c.parent_id IS NULL OR c.n % 10 = 0) AND (c.authors = '{}' OR r.id = ANY (c.authors))
@@ -175,12 +177,11 @@ extension GeneratedHistory {
                 WHERE c.n <= 30 AND c.authors = '{}' AND p.id NOT IN (SELECT id FROM demo_readers)
                     AND pg_temp.chance(c.key + p.n, 11) < CASE WHEN p.n <= 250 THEN 0.75 ELSE 0.11 END
             ) visits OFFSET 0
-        ) marks JOIN demo_messages m USING (channel_id, seq) ORDER BY 1, 2;
-        INSERT INTO read_states (user_id, channel_id, last_message_id, version)
-        SELECT m.author_id, c.id, CASE WHEN idle_at < now() - interval '30 days' THEN last_id ELSE max(m.id) END, 1
+        ) marks JOIN demo_messages m USING (channel_id, seq)
+        UNION ALL
+        SELECT m.author_id, c.id, CASE WHEN idle_at < now() - interval '30 days' THEN last_id ELSE m.id END
         FROM demo_heads c JOIN demo_messages m ON m.channel_id = c.id WHERE c.parent_id IS NOT NULL AND idle_at < now()
-        GROUP BY m.author_id, c.id, idle_at, last_id ORDER BY 1, 2
-        ON CONFLICT (user_id, channel_id) DO UPDATE SET last_message_id = greatest(read_states.last_message_id, excluded.last_message_id);
+        ) seen GROUP BY 1, 2 ORDER BY 1, 2;
         INSERT INTO last_seen (user_id, seen_at)
         SELECT id, now() - (now() - pg_temp.time_of(joined)) * pg_temp.chance(n, seed) ^ 3 FROM demo_people, demo_server
         ON CONFLICT DO NOTHING;

@@ -65,12 +65,15 @@ package struct BadgeSources: Sendable {
             WHERE member.user_id = wanted.id AND target <> 0 AND (held.after IS NOT NULL OR target <> ALL (member.period_roles)))
         """
 
+    // A person has a mark in each thread that they ever wrote in. `ReadStateRequest` would drop the old ones, at a probe each.
     static let query = PreparedQuery.forEach(
         "readStates.sources", order: nil, [],
         """
         SELECT \(columns) FROM \(MentionList.aggregate(MentionList.selection(of: "wanted.id"))), (
             SELECT array_agg(channel_id), array_agg(last_message_id) FROM (
-                SELECT channel_id, last_message_id FROM read_states WHERE user_id = wanted.id
+                SELECT channel_id, last_message_id FROM read_states WHERE user_id = wanted.id AND channel_id NOT IN (
+                    SELECT thread_id FROM thread_members
+                    WHERE user_id = wanted.id AND archived_at < now() - interval '\(ReadStates.archivedDays) days')
                 ORDER BY last_message_id DESC LIMIT \(ReadStates.pageLimit)) newest) marks (channels, ids)
         """)
 }
