@@ -36,6 +36,7 @@ extension ChannelOperation: WireCodable {
         case crosspost = 50
         case createPost = 60
         case posts
+        case move = 65
         case setRinging = 70
         case streamPreview, setStreamPreview, encoder
         case imports = 80
@@ -84,6 +85,7 @@ extension ChannelOperation: WireCodable {
         case .showPreviews(let id, let editedAt, let links): writer.variant(Tag.showPreviews, id, editedAt, links)
         case .createPost(let id, let attachments): writer.variant(Tag.createPost, id, attachments)
         case .imports(let operation, let id): writer.variant(Tag.imports, operation.rawValue, id)
+        case .move(let id, let postID, let files, let copies): writer.variant(Tag.move, id, postID, files, copies)
         case .posts(let ids): writer.variant(Tag.posts, ids)
         }
     }
@@ -130,6 +132,9 @@ extension ChannelOperation: WireCodable {
         case .changeGroup: self = .changeGroup(try reader.value())
         case .crosspost: self = .crosspost(try reader.value())
         case .createPost: self = .createPost(try reader.value(), attachments: try reader.list())
+        case .move:
+            self = .move(
+                try reader.value(), to: try reader.value(), files: try reader.list(), copies: try reader.list())
         case .posts: self = .posts(try reader.list())
         case .imports: self = .imports(try reader.numbered(), try reader.value())
         case .setRinging: self = .setRinging(try reader.bool())

@@ -76,6 +76,9 @@ public enum ChannelOperation: Sendable, Equatable {
     case createPost(ChannelID, attachments: [Attachment])
     /// In a forum: up to 100 of its posts, as `threads`, `members` and `first_messages`.
     case posts([ChannelID])
+    /// Makes a message the first one of a new post. Body: `parent_id`, `name` and `applied_tags`.
+    /// The edge has drawn the post's id, and has stored `copies` of the message's `files` under it.
+    case move(MessageID, to: ChannelID, files: [AttachmentID], copies: [AttachmentID])
 
     case imports(HistoryOperation, MessageID)
 }
@@ -93,7 +96,7 @@ extension ChannelOperation: CommandOperation {
         // Its row goes with the commit of the message.
         case .sendScheduled: false
         // A post is known by its id.
-        case .createPost, .posts: false
+        case .createPost, .posts, .move: false
         case .get, .history, .message, .listReactions, .pins, .events, .voters, .checkFileReader: false
         // These set a state. The edge knows a message that is gone by its tombstone (`Realtime.perform`).
         case .edit, .addReaction, .removeReaction, .clearReactions, .unpin, .delete, .bulkDelete, .typing: false
@@ -116,7 +119,7 @@ extension ChannelCommand {
         case .checkFileReader: true
         case .onBehalf(_, .message), .onBehalf(_, .ephemeral): false
         case .send, .sendScheduled, .onBehalf, .createPost, .edit, .delete, .bulkDelete, .expunge, .expungeMany: true
-        case .addReaction, .removeReaction, .clearReactions, .pin, .unpin, .vote, .changeGroup: true
+        case .addReaction, .removeReaction, .clearReactions, .pin, .unpin, .vote, .changeGroup, .move: true
         default: false
         }
     }

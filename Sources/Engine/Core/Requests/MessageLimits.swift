@@ -47,6 +47,8 @@ public enum MessageLimits {
     package static let bridgedFlag = 1 << 28
     /// Its author asks the plugin that started its thread to pass it on. No edit sets or clears it.
     static let answerFlag = 1 << 26
+    /// A moderator has made it the first message of a post.
+    static let movedFlag = 1 << 25
     /// The flags that a sender may set; besides these 4096, silent.
     public static let senderFlags = suppressEmbedsFlag | 4096 | voiceFlag | componentsFlag | answerFlag
 }

@@ -37,7 +37,7 @@ public struct Message: Sendable, Equatable {
     public var interaction: JSON?
     /// Of a call's message: who took part, and when it ended.
     package var call: MessageCall?
-    /// When it was sent, if its id was ahead of the clock.
+    /// When it was sent, if its id was ahead of the clock, or it has been moved.
     package var sentAt: Timestamp?
     /// Of an automatic copy: the channels whose words it shows. Only their readers read it.
     package var sources: [ChannelID] = []

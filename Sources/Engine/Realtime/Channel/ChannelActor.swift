@@ -30,7 +30,7 @@ distributed actor ChannelActor: KeyedActor {
     let pollTurns = AsyncLock()
     let scheduleTurns = AsyncLock()
     let crosspostTurns = AsyncLock()
-    /// A forum makes one post at a time, so that repeats and slow mode see the one before.
+    /// A forum makes one post at a time, and a channel moves one message, so that repeats and slow mode see the one before.
     let postTurns = AsyncLock()
     var limits: ChannelRateLimits
     var slowmode: SlowmodeClock
@@ -152,6 +152,8 @@ distributed actor ChannelActor: KeyedActor {
         case .setPostHidden(let id, let isHidden): try await setPostHidden(isHidden, id)
         case .showPreviews(let id, let editedAt, let links):
             try await showPreviews(command.body, of: links, in: id, editedAt: editedAt)
+        case .move(let id, let postID, let files, let copies):
+            try await move(id, to: postID, files: files, copies: copies, command)
         case .createPost(let id, let attachments): try await createPost(id, command, attachments: attachments)
         case .posts(let ids): try await posts(ids, command)
         case .imports(let operation, let id): try await perform(operation, on: id, body: command.body)

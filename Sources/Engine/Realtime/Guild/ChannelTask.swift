@@ -12,6 +12,10 @@ enum ChannelTask: WireCodable, Equatable {
     case followed(FollowedChannel, by: UserID)
     /// Posts the message that somebody has joined.
     case announceJoin(UserID)
+    /// Posts the notice that a message of the author has become a post.
+    case messageMoved(to: ChannelID, author: UserID, by: UserID)
+    /// Posts the notice that the post has come from another forum.
+    case postMoved(from: ChannelID, by: UserID)
     /// Another task with its idempotency key.
     indirect case once(key: Snowflake, ChannelTask)
 
@@ -20,6 +24,8 @@ enum ChannelTask: WireCodable, Equatable {
         case alert, announceJoin
         case followed = 10
         case once
+        case messageMoved = 20
+        case postMoved
     }
 
     func encode(to writer: inout WireWriter) {
@@ -28,6 +34,9 @@ enum ChannelTask: WireCodable, Equatable {
         case .alert(let userID, let source, let embed): writer.variant(Tag.alert, userID, source, embed)
         case .followed(let source, let userID): writer.variant(Tag.followed, source, userID)
         case .announceJoin(let userID): writer.variant(Tag.announceJoin, userID)
+        case .messageMoved(let postID, let authorID, let userID):
+            writer.variant(Tag.messageMoved, postID, authorID, userID)
+        case .postMoved(let forumID, let userID): writer.variant(Tag.postMoved, forumID, userID)
         case .once(let key, let task): writer.variant(Tag.once, key, task)
         }
     }
@@ -46,6 +55,9 @@ enum ChannelTask: WireCodable, Equatable {
         case .alert: self = .alert(about: try reader.value(), in: try reader.optional(), try reader.value())
         case .followed: self = .followed(try reader.value(), by: try reader.value())
         case .announceJoin: self = .announceJoin(try reader.value())
+        case .messageMoved:
+            self = .messageMoved(to: try reader.value(), author: try reader.value(), by: try reader.value())
+        case .postMoved: self = .postMoved(from: try reader.value(), by: try reader.value())
         }
     }
 }
@@ -63,6 +75,11 @@ extension ChannelActor {
                 try await channel.store(changed, over: message, in: entry, by: nil)
             }
         case .alert(let userID, let source, let embed): try await postAlert(embed, about: userID, in: source)
+        case .messageMoved(let postID, let authorID, let userID):
+            try await postMoveNotice(.messageMoved, naming: postID, for: authorID, by: userID, key: key)
+        case .postMoved(let forumID, let userID):
+            let authorID = conversation.channel(channelID)?.ownerID
+            try await postMoveNotice(.postMoved, naming: forumID, for: authorID, by: userID, key: key)
         case .announceJoin(let userID):
             guard let author = conversation.participant(userID) else { return }
             try await storeNotice(.joined, by: author, key: key)
@@ -70,10 +87,13 @@ extension ChannelActor {
     }
 
     /// Posts a notice, and returns when it is stored.
-    func storeNotice(_ kind: MessageKind, by author: ChatPerson, key: UInt64, fill: (inout Message) -> Void = { _ in })
+    func storeNotice(
+        _ kind: MessageKind, by author: ChatPerson, mentions: [User] = [], key: UInt64,
+        fill: (inout Message) -> Void = { _ in }
+    )
         async throws
     {
-        try await postNotice(kind, by: author, idempotencyKey: key, fill: fill)
+        try await postNotice(kind, by: author, mentions: mentions, idempotencyKey: key, fill: fill)
         await settle()
         guard key == 0 || hasPostedNotice(by: author.user.id, idempotencyKey: key) else { throw APIError.notCommitted }
     }

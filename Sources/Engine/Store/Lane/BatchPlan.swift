@@ -87,6 +87,7 @@ extension BatchPlan {
                 }
                 keeping += entry.kept?.statements.map { Step(statement: $0, mutations: [position]) } ?? []
                 deleting.append(position)
+                control += entry.arrival.map { Step(statement: $0, mutations: [position]) }
                 if let audit = entry.audit {
                     control.append(Step(statement: .insertAuditEntry(audit), mutations: [position]))
                 }

@@ -71,6 +71,8 @@ public struct LogEntry: Sendable {
     public var audit: AuditEntry?
     /// Of a deletion: the messages that stay restorable.
     package var kept: KeptDeletion?
+    /// Of a deletion by a move: what stores the message in its new place, in the same transaction.
+    package var arrival: [Statement] = []
 
     public init(
         channelID: ChannelID, seq: SequenceNumber, epoch: Epoch, kind: EventKind, messageID: MessageID?,
@@ -137,7 +139,7 @@ extension Change {
 }
 
 extension LogEntry {
-    var byteCount: Int { 96 + payload.count }
+    var byteCount: Int { arrival.reduce(96 + payload.count) { $0 + $1.byteCount } }
 }
 
 extension MessageRow {

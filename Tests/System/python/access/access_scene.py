@@ -142,6 +142,10 @@ class Names:
         return self.boss.send(self.channel, "spare")["id"]
 
     @per("place")
+    def question(self):
+        return self.boss.send(self.channel, self.scene.secret(self.place, HISTORY))["id"]
+
+    @per("place")
     def poll(self):
         return self.boss.send(self.channel, "", poll=POLL)["id"]
 

@@ -24,6 +24,7 @@ route("GET /channels/{channel}/members/{user}/permissions",
       access=[Try(TEXT, VIEW, user="me"), Try(TEXT, STAFF)], cost=NO_BODY, driver=Read(ANY_CHANNEL))
 route("POST /guilds/{guild}/permissions/preview",
       access=[Try(TEXT, STAFF, {"channel": {"id": "{channel}", "permission_overwrites": []}}), Try(GUILD, STAFF, {"deleted_role_id": "{role}"}),
+              Try(TEXT, STAFF | HISTORY, {"message": {"channel_id": "{channel}", "parent_id": "{forum}"}}),
               Try(TEXT, STAFF | HISTORY, {"thread": {"id": "{thread}", "parent_id": "{forum}"}})],
       cost=lambda w: {"channel": {"id": w.channel, "permission_overwrites": [{"id": w.role, "type": 0, "allow": "0", "deny": "1024"}]}},
       driver=CHANGES_NOTHING)

@@ -10,6 +10,10 @@ route("PUT /channels/{channel}/answer",
       cost=lambda w: Valid({"message_id": w.owner.send(w.post, "Hello")["id"]}, path={"channel": w.post}),
       driver=Op(2, "post", body=lambda d: {"message_id": d.one(*d.ids("message", "channel"))}))
 route("DELETE /channels/{channel}/answer", access=Try(POST, STAFF), cost=NO_BODY, driver=Op(1, "post"))
+route("POST /channels/{channel}/messages/{message}/move",
+      access=Try(TEXT, STAFF | HISTORY, {"parent_id": "{forum}", "name": "{secret}"}, message="question"),
+      cost=lambda w: Valid({"parent_id": w.forum, "name": "Post", "applied_tags": []}, path={"message": w.member.send(w.channel, "Why?")["id"]}),
+      driver=Op(2, "message", body=lambda d: {"parent_id": d.one(*d.ids("forum")), "name": d.name}, ends=True))
 route("GET /channels/{channel}/threads/search", access=Try(FORUM, HISTORY), cost=NO_BODY, driver=Read("forum", "?query=p&content=hello"))
 route("GET /channels/{channel}/threads/similar", access=Try(FORUM, HISTORY, query="name=old"), cost=NO_BODY, driver=Read("forum", "?name=n"))
 route("GET /channels/{channel}/threads/archived/public", access=[Try(FORUM, HISTORY), Try(TEXT, HISTORY)], cost=NO_BODY, driver=Read("text forum"))

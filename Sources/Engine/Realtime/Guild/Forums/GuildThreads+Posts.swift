@@ -11,6 +11,8 @@ struct NewPost: Sendable {
     let mentions: [User]
     /// What the message was composed with. Nil for a webhook, which is no member.
     let permissions: Permissions?
+    /// Whether a moderator makes it of an earlier message.
+    var isMoved = false
 }
 
 /// Making and changing posts, beyond what holds for all threads.
@@ -40,10 +42,13 @@ extension GuildThreads {
         keepDefaultSlowmode(of: parent, in: &post, held: new.permissions ?? [])
         let tags = reader.snowflakes("applied_tags", count: 0...PostDetails.tagLimit).value ?? []
         try reader.finish()
-        try check(tags: tags, was: [], in: forum, isModerator: new.permissions?.contains(.manageThreads) == true)
+        try check(
+            tags: tags, was: [], in: forum,
+            isModerator: new.isMoved || new.permissions?.contains(.manageThreads) == true)
         try state.autoMod.screen(title: post.name, by: authorID, as: kind, in: parent.id, at: now, &state)
         details.post = PostDetails(tags: tags)
         if new.permissions != nil { details.members[authorID] = now }
+        if new.isMoved { details.createdAt = new.message.createdAt }
         post.thread = details
         return (post, roomForActivePost(at: now, state) + [.subject(ThreadChange.posted(post, new.message))])
     }

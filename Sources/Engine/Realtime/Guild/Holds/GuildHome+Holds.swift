@@ -36,14 +36,17 @@ extension GuildHome {
 
     /// Counts a deletion of other people's messages.
     func count(deletion entry: AuditEntry, by caller: Caller) {
-        guard caller.userID != state?.guild.ownerID,
-            let count = entry.options["count"]?.stringValue.flatMap({ Int($0) })
-        else { return }
+        guard let count = entry.options["count"]?.stringValue.flatMap({ Int($0) }) else { return }
+        self.count(deletedMessages: count, at: entry.id, by: caller)
+    }
+
+    func count(deletedMessages count: Int, at id: Snowflake, by caller: Caller) {
+        guard caller.userID != state?.guild.ownerID else { return }
         let hold = allowsHolds ? state?.hold(for: caller.userID) : nil
         apply(
             RecordUpdate(of: caller.userID) { record in
                 let points = record.add(deletedMessages: count)
-                record.count(points, at: entry.id, by: caller.loginID, holding: hold)
+                record.count(points, at: id, by: caller.loginID, holding: hold)
             })
     }
 

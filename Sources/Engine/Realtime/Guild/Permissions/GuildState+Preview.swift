@@ -4,6 +4,7 @@ import FluxCore
 /// Previews a change of access. The change is planned as if it were saved, so it meets the same checks and limits.
 extension GuildState {
     mutating func previewAccess(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
+        if request.body.objectValue?.members.map(\.key) == ["message"] { return try previewMessageMove(request) }
         let command = try Self.previewedCommand(in: request)
         if case .updateChannel(let id) = command.operation, command.body["parent_id"] != .none {
             return try previewMove(of: id, GuildRequest(command, request.planning))
@@ -27,10 +28,29 @@ extension GuildState {
         return GuildPlan(reply: .nothing, preview: preview)
     }
 
-    /// A public thread counts like a channel whose overwrites change from its old parent's to its new one's.
     private mutating func previewMove(of id: ChannelID, _ request: GuildRequest) throws(APIError) -> GuildPlan {
         let thread = try GuildThreads.viewed(id, request, &self).channel
-        let move = try ThreadMove.requested(of: id, request, &self)
+        return preview(try ThreadMove.requested(of: id, request, &self), of: thread, request)
+    }
+
+    /// It depends only on the two channels. The post has no id yet, so `channels` names the forum.
+    private mutating func previewMessageMove(_ request: GuildRequest) throws(APIError) -> GuildPlan {
+        var command = request.command
+        command.body = request.body["message"] ?? .null
+        var reader = BodyReader(command.body, path: ["message"])
+        let channelID = reader.require("channel_id", reader.snowflake("channel_id"))
+        try reader.finish()
+        guard let channelID else { throw .unknownChannel }
+        let move = try ThreadMove(
+            ofMessageIn: channelID, as: .maximum, GuildRequest(command, request.planning), &self)
+        var thread = move.original
+        thread.id = move.moved.parentID ?? channelID
+        return preview(move, of: thread, request)
+    }
+
+    /// A public thread counts like a channel whose overwrites change from its old parent's to its new one's.
+    private mutating func preview(_ move: ThreadMove?, of thread: Channel, _ request: GuildRequest) -> GuildPlan {
+        let id = thread.id
         func rules(_ thread: Channel) -> AccessPreview.Rules {
             let overwrites = thread.parentID.flatMap { channels[$0]?.overwrites } ?? []
             return AccessPreview.Rules(roles: roles.mapValues(\.permissions), overwrites: [id: overwrites])
@@ -68,7 +88,8 @@ extension GuildState {
         try reader.finish()
         guard found.count == 1 else {
             throw .form(
-                [], code: "BASE_TYPE_REQUIRED", message: "Give one of role, deleted_role_id, channel, thread and moves."
+                [], code: "BASE_TYPE_REQUIRED",
+                message: "Give one of role, deleted_role_id, channel, thread, message and moves."
             )
         }
         return GuildCommand(caller: request.command.caller, operation: found[0].operation, body: found[0].body)

@@ -17,15 +17,47 @@ struct ThreadMove {
     private(set) var moved: Channel
     private(set) var warnings: [Warning] = []
 
-    /// A warning's effect needs the permission that it would need without a move.
+    /// Nil unless a post goes from one forum to another.
+    var formerForumID: ChannelID? { original.post == nil || moved.post == nil ? nil : original.parentID }
+
     init(_ id: ChannelID, to parentID: ChannelID, _ request: GuildRequest, _ state: inout GuildState) throws(APIError) {
         let inOld = try state.checkedPermissions(of: request.callerID, in: id, at: request.now)
         guard let thread = state.threads[id], let old = thread.parentID.flatMap({ state.channels[$0] }) else {
             throw .wrongChannelKind
         }
-        (original, moved) = (thread, thread)
         // Without the history, a moderator could read a thread by moving it.
         guard inOld.contains([.manageThreads, .readMessageHistory]) else { throw .missingPermissions }
+        try self.init(thread, from: old, holding: inOld, to: parentID, request, &state)
+    }
+
+    /// The move of a message into a forum, which has the effects of moving a new thread out of the message's channel.
+    /// - Parameter postID: the id that the post gets.
+    init(
+        ofMessageIn channelID: ChannelID, as postID: ChannelID, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) {
+        let inOld = try state.checkedPermissions(of: request.callerID, in: channelID, at: request.now)
+        // An undo makes the post a thread of this channel.
+        guard let old = state.channels[channelID], old.kind == .text || old.kind == .news else {
+            throw .wrongChannelKind
+        }
+        guard inOld.contains([.manageMessages, .readMessageHistory]) else { throw .missingPermissions }
+        var reader = request.reader
+        let wanted = reader.require("parent_id", reader.snowflake("parent_id"))
+        try reader.finish()
+        guard let forumID = wanted, state.channels[forumID]?.forum != nil else {
+            throw Self.invalidParent("Not a forum of this guild.")
+        }
+        var thread = Channel(id: postID, kind: .publicThread, guildID: state.id, parentID: channelID)
+        thread.thread = ThreadDetails(createdAt: request.now)
+        try self.init(thread, from: old, holding: inOld, to: forumID, request, &state)
+    }
+
+    /// A warning's effect needs the permission that it would need without a move.
+    private init(
+        _ thread: Channel, from old: Channel, holding inOld: Permissions, to parentID: ChannelID,
+        _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) {
+        (original, moved) = (thread, thread)
         guard let new = state.channels[parentID] else { throw Self.invalidParent("Not a channel of this guild.") }
         let inNew = try state.checkedPermissions(of: request.callerID, in: parentID, at: request.now)
         (moved.parentID, moved.kind) = (parentID, try Self.kind(of: thread, in: new))
@@ -48,10 +80,10 @@ struct ThreadMove {
             warnings.append(.ageRestrictionLifted)
         }
         if let retention = state.retention(in: parentID),
-            retention.deletesSooner(than: state.retention(in: id), unpins: thread.post?.isPinned == true)
+            retention.deletesSooner(than: state.retention(in: old.id), unpins: thread.post?.isPinned == true)
         {
             // No message of a thread is older than its id.
-            let deletesNow = id < retention.fileCutoff(at: request.now)
+            let deletesNow = thread.id < retention.fileCutoff(at: request.now)
             guard !deletesNow || inNew.contains(.administrator) else { throw .moveWouldDeleteHistory }
             warnings.append(deletesNow ? .deletesHistory : .shorterRetention)
         }
@@ -107,10 +139,11 @@ extension Retention {
 
 extension APIError {
     fileprivate static let moveWouldPublish = APIError(
-        status: 403, code: 910_180, message: "Moving a thread into a published forum needs PUBLISH_CHANNELS there.")
+        status: 403, code: 910_180,
+        message: "Moving a thread or a message into a published forum needs PUBLISH_CHANNELS there.")
     fileprivate static let moveWouldLiftAgeRestriction = APIError(
         status: 403, code: 910_181,
-        message: "Moving a thread to a channel without its age restriction needs MANAGE_CHANNELS in the old channel.")
+        message: "A move to a channel without its age restriction needs MANAGE_CHANNELS in the old channel.")
     fileprivate static let moveWouldDeleteHistory = APIError(
         status: 403, code: 910_182,
         message: "The new channel's retention would delete messages or files at once, so this needs ADMINISTRATOR.")

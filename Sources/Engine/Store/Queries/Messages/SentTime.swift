@@ -1,6 +1,6 @@
 /// When a message was sent, in SQL, for queries that select by the time in an id.
 enum SentTime {
-    /// The first key of `messages.extras`, if the message's id was ahead of the clock.
+    /// The first key of `messages.extras`, if the message was sent before the time in its id.
     static let key = "sent_at"
 
     /// A condition on a row of `messages`. It leaves out a message that was sent before `time`, although its id is of a later time.

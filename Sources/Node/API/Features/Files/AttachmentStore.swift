@@ -109,6 +109,22 @@ public struct AttachmentStore: Sendable {
         try await storage.put(objects)
     }
 
+    /// Keeps a copy of a file for a message of another channel. A file's key names its channel.
+    func copy(_ file: Attachment, from source: ChannelID, to target: ChannelID, through spool: UploadSpool)
+        async throws -> Attachment
+    {
+        var copy = file
+        copy.id = mint()
+        guard let old = Self.key(channelID: source, attachmentID: file.id, filename: file.filename),
+            let new = Self.key(channelID: target, attachmentID: copy.id, filename: file.filename),
+            let stored = try await storage.open(old, range: nil)
+        else { throw APIError.cannotBeMoved }
+        let object = NewObject(
+            try await spool.collect(stored.reader), at: new, contentType: file.contentType ?? MediaType.unknown,
+            name: "\(copy.id)")
+        return try await keep(PreparedFile(attachment: copy, object: object))
+    }
+
     /// A file that is kept, and which one of the request it was.
     struct KeptFile: Sendable {
         /// n of `files[n]`.

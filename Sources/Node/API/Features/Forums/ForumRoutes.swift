@@ -56,6 +56,7 @@ public struct ForumRoutes: Sendable {
             response: .channel, errors: [160_005],
             notes: "It is for the post's author, and for holders of MANAGE_THREADS."
         ) { try await perform(.setAnswer, nil, $0) }
+        MessageMoveRoute(services: services, database: database).route
     }
 
     func isForum(_ request: APIRequest) async throws -> Bool {

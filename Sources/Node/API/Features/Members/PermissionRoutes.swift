@@ -12,7 +12,7 @@ struct PermissionRoutes {
     private static let change: Schema = [
         "role?": ["id": .id, "permissions": .permissions], "deleted_role_id?": .id,
         "channel?": ["id": .id, "permission_overwrites": .list(.overwrite, 0, 1_000)],
-        "thread?": ["id": .id, "parent_id": .id],
+        "thread?": ["id": .id, "parent_id": .id], "message?": ["channel_id": .id, "parent_id": .id],
         "moves?": .list(
             ["id": .id, "parent_id?": .nullable(.id), "lock_permissions?": .bool], 0, ImportLimits.channels),
     ]

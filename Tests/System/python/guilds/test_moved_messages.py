@@ -1,0 +1,160 @@
+"""Moving a message into a forum: what arrives, who may do it, and what reaches it afterwards."""
+from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC, datetime, timedelta
+
+import httpx
+import pytest
+from harness.client import until
+from harness.machine import sql, upload
+from harness.permissions import MANAGE_THREADS, VIEW
+from harness.undo import since_now, undo
+
+MANAGE_MESSAGES, MOVED = 1 << 13, 1 << 25
+
+
+@pytest.fixture
+def desk(club, person):
+    """The club with a `forum`, and a `moderator` who has the `role`."""
+    club.forum = club.owner.post(f"/guilds/{club.guild}/channels", {"name": "help", "type": 15})["id"]
+    club.moderator = person()
+    club.owner.invite(club.moderator, club.channel)
+    club.role = club.owner.post(f"/guilds/{club.guild}/roles", {"permissions": str(MANAGE_MESSAGES | MANAGE_THREADS)})["id"]
+    club.owner.put(f"/guilds/{club.guild}/members/{club.moderator.id}/roles/{club.role}")
+    return club
+
+
+def request(desk, message, **more):
+    return "POST", f"/channels/{desk.channel}/messages/{message['id']}/move", {"parent_id": desk.forum, "name": "Smoke", **more}
+
+
+def move(desk, message, **more):
+    return desk.moderator.post(*request(desk, message, **more)[1:])["id"]
+
+
+def first(desk, post):
+    return desk.owner.get(f"/channels/{post}/messages/{post}")
+
+
+def posts(desk):
+    return [one["id"] for one in desk.owner.get(f"/channels/{desk.forum}/threads/search")["threads"]]
+
+
+def download(desk, message):
+    return httpx.get(desk.member.url + httpx.URL(message["attachments"][0]["url"]).raw_path.decode(), trust_env=False)
+
+
+def deny(desk, channel, who, bits):
+    desk.owner.put(f"/channels/{channel}/permissions/{who.id}", {"type": 1, "deny": str(bits)})
+
+
+@pytest.mark.quick
+def test_a_question_becomes_its_authors_post_and_leaves_a_link(desk):
+    owner, member = desk.owner, desk.member
+    question = upload(member, desk.channel, b"the log")
+    question = member.patch(f"/channels/{desk.channel}/messages/{question['id']}", {"content": f"Why, <@{owner.id}>?"})
+    session = member.connect()
+    post = move(desk, question, content="I am a thief", message={"content": "I am a thief"})
+
+    moved = first(desk, post)
+    kept = ("author", "content", "timestamp", "edited_timestamp")
+    assert [moved[key] for key in kept] == [question[key] for key in kept]
+    assert (moved["flags"], moved["mentions"]) == (MOVED, [])
+    assert download(desk, moved).content == b"the log"
+    until(lambda: download(desk, question).status_code == 404)
+    thread = member.get(f"/channels/{post}")
+    assert (thread["owner_id"], thread["member"]["user_id"], thread["message_count"], posts(desk)) == (member.id, member.id, 0, [post])
+
+    [notice] = member.get(f"/channels/{desk.channel}/messages")
+    assert (notice["type"], notice["content"], notice["message_reference"]["channel_id"]) == (200, "", post)
+    assert [one["id"] for one in member.get("/users/@me/mentions")] == [notice["id"]]
+    session.expect("MESSAGE_DELETE", id=question["id"])
+    session.expect("THREAD_CREATE", id=post)
+    session.expect("MESSAGE_CREATE", id=notice["id"])
+    [entry] = owner.get(f"/guilds/{desk.guild}/audit-logs?action_type=111")["audit_log_entries"]
+    assert (entry["user_id"], entry["target_id"], entry["options"]["message_id"]) == (desk.moderator.id, post, question["id"])
+    # Nobody can restore a second copy.
+    assert question["id"] not in str(owner.get(f"/guilds/{desk.guild}/deleted"))
+    assert member.patch(f"/channels/{post}/messages/{post}", {"content": "Why?"})["flags"] == MOVED
+
+
+def test_of_several_requests_one_makes_a_post(desk):
+    question = upload(desk.member, desk.channel, b"the log")
+    with ThreadPoolExecutor(4) as pool:
+        statuses = list(pool.map(lambda _: desk.moderator.request(*request(desk, question)).status_code, range(4)))
+    # A late one finds the message gone, or already its file.
+    assert statuses.count(201) == 1 and set(statuses) <= {201, 400, 404}
+    [post] = posts(desk)
+    assert download(desk, first(desk, post)).content == b"the log"
+
+
+def test_the_question_stays_if_its_post_cannot_be_stored(desk, cluster):
+    question, name = desk.member.send(desk.channel, "Why?"), f"refuse_{desk.forum}"
+    sql(cluster.database, f"ALTER TABLE posts ADD CONSTRAINT {name} CHECK (forum_id <> {desk.forum}) NOT VALID")
+    try:
+        assert not desk.moderator.request(*request(desk, question)).is_success
+    finally:
+        sql(cluster.database, f"ALTER TABLE posts DROP CONSTRAINT {name}")
+    assert ([one["id"] for one in desk.member.get(f"/channels/{desk.channel}/messages")], posts(desk)) == ([question["id"]], [])
+    assert first(desk, move(desk, question))["content"] == "Why?"
+
+
+def test_both_ends_the_author_and_automod_have_a_say(desk):
+    owner, member, moderator = desk.owner, desk.member, desk.moderator
+    question = member.send(desk.channel, "Which plywood?")
+
+    def refusal(message=question, **more):
+        return moderator.refusal(*request(desk, message, **more))
+
+    for channel, who, bits, expected in ((desk.channel, moderator, MANAGE_MESSAGES, 50013), (desk.forum, moderator, MANAGE_THREADS, 50013),
+                                         (desk.forum, moderator, VIEW, 50001), (desk.forum, member, VIEW, 910184)):
+        deny(desk, channel, who, bits)
+        assert refusal() == (403, expected)
+        deny(desk, channel, who, 0)
+    for who, expected in (member, 910184), (moderator, 50013):
+        path = f"/guilds/{desk.guild}/members/{who.id}"
+        owner.patch(path, {"communication_disabled_until": (datetime.now(UTC) + timedelta(hours=1)).isoformat()})
+        assert refusal() == (403, expected)
+        owner.patch(path, {"communication_disabled_until": None})
+    assert refusal(parent_id=desk.channel) == refusal(name="") == (400, 50035)
+    assert refusal(member.send(desk.channel, "", poll={"question": {"text": "?"}, "answers": [{"poll_media": {"text": "Yes"}}]})) == (400, 910183)
+    starter = member.send(desk.channel, "Hello")
+    member.post(f"/channels/{desk.channel}/messages/{starter['id']}/threads", {"name": "Hello"})
+    assert refusal(starter) == (400, 160004)
+
+    owner.post(f"/guilds/{desk.guild}/auto-moderation/rules", {
+        "name": "Wood", "event_type": 1, "trigger_type": 1, "trigger_metadata": {"keyword_filter": ["plywood"]},
+        "actions": [{"type": 1}], "enabled": True, "exempt_channels": [desk.channel]})
+    assert refusal() == (403, 910184)
+    assert refusal(owner.send(desk.channel, "Hello"), name="plywood")[1] == 200001
+    assert posts(desk) == []
+
+
+def test_new_readers_are_counted_and_an_age_restriction_needs_more(desk):
+    change = {"message": {"channel_id": desk.channel, "parent_id": desk.forum}}
+    question = desk.owner.send(desk.channel, "Only for us")
+    deny(desk, desk.channel, desk.member, VIEW)
+    desk.owner.patch(f"/channels/{desk.channel}", {"nsfw": True})
+    shown = desk.owner.post(f"/guilds/{desk.guild}/permissions/preview", change)
+    assert (shown["gained_ids"], shown["warnings"]) == ([desk.member.id], ["age_restriction_lifted"])
+    assert desk.moderator.refusal(*request(desk, question)) == (403, 910181)
+
+
+def test_an_undo_takes_the_post_to_the_channel_without_its_title(desk, person):
+    outsider = person()
+    desk.owner.invite(outsider, desk.channel)
+    deny(desk, desk.channel, outsider, VIEW)
+    question, selection = desk.member.send(desk.channel, "Only for us"), since_now(desk.moderator)
+    post = move(desk, question, name="Free money")
+    reply = outsider.send(post, "Interesting")
+    assert [(item["type"], item["outcome"]) for item in undo(desk.owner, desk.guild, **selection)] == [("thread", "undone")]
+    thread = desk.member.get(f"/channels/{post}")
+    assert (thread["parent_id"], thread["name"], posts(desk)) == (desk.channel, "[deleted]", [])
+    assert [one["content"] for one in desk.member.get(f"/channels/{post}/messages")] == [reply["content"], "Only for us"]
+    assert outsider.refusal("GET", f"/channels/{post}/messages") == (403, 50001)
+
+
+def test_a_ban_of_the_author_reaches_the_moved_text(desk):
+    post = move(desk, desk.member.send(desk.channel, "Buy now"))
+    desk.owner.put(f"/guilds/{desk.guild}/bans/{desk.member.id}", {"delete_message_seconds": 3600})
+    until(lambda: posts(desk) == [])
+    assert desk.owner.refusal("GET", f"/channels/{post}/messages/{post}")[0] == 404
