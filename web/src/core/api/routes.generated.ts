@@ -151,6 +151,7 @@ export interface Routes {
   "PATCH /channels/{}/messages/{}": { body: MessageEdit | FormData; response: Message };
   "POST /channels/{}/messages/{}/ack": { body: { manual?: boolean; mention_count?: number }; response: { token: null } };
   "POST /channels/{}/messages/{}/crosspost": { response: Message };
+  "POST /channels/{}/messages/{}/move": { body: { parent_id: Snowflake; name: string; applied_tags?: Snowflake[] }; response: Channel };
   "DELETE /channels/{}/messages/{}/reactions": { response: undefined };
   "DELETE /channels/{}/messages/{}/reactions/{}": { response: undefined };
   "GET /channels/{}/messages/{}/reactions/{}": { query: { after?: Snowflake; limit?: number; type?: number }; response: User[] };
@@ -270,7 +271,7 @@ export interface Routes {
   "GET /guilds/{}/onboarding": { response: Onboarding };
   "PUT /guilds/{}/onboarding": { body: { enabled?: boolean; mode?: number; prompts?: OnboardingPrompt[]; default_channel_ids?: Snowflake[] }; response: Onboarding };
   "PUT /guilds/{}/onboarding-responses": { body: { onboarding_responses?: Snowflake[] }; response: { guild_id: Snowflake; user_id: Snowflake; onboarding_responses: Snowflake[] } };
-  "POST /guilds/{}/permissions/preview": { body: { role?: { id: Snowflake; permissions: Permissions }; deleted_role_id?: Snowflake; channel?: { id: Snowflake; permission_overwrites: Overwrite[] }; thread?: { id: Snowflake; parent_id: Snowflake }; moves?: Array<{ id: Snowflake; parent_id?: Snowflake | null; lock_permissions?: boolean }> }; response: { gained: number; lost: number; channels: Array<{ id: Snowflake; gained: number; lost: number; lost_by_me: boolean }>; gained_ids?: Snowflake[]; lost_ids?: Snowflake[]; warnings?: Array<"published" | "age_restriction_lifted" | "shorter_retention" | "deletes_history"> } };
+  "POST /guilds/{}/permissions/preview": { body: { role?: { id: Snowflake; permissions: Permissions }; deleted_role_id?: Snowflake; channel?: { id: Snowflake; permission_overwrites: Overwrite[] }; thread?: { id: Snowflake; parent_id: Snowflake }; message?: { channel_id: Snowflake; parent_id: Snowflake }; moves?: Array<{ id: Snowflake; parent_id?: Snowflake | null; lock_permissions?: boolean }> }; response: { gained: number; lost: number; channels: Array<{ id: Snowflake; gained: number; lost: number; lost_by_me: boolean }>; gained_ids?: Snowflake[]; lost_ids?: Snowflake[]; warnings?: Array<"published" | "age_restriction_lifted" | "shorter_retention" | "deletes_history"> } };
   "POST /guilds/{}/permissions/view-as": { body: { role_ids?: Snowflake[] }; response: { permissions: Permissions; channels: Array<{ id: Snowflake; permissions: Permissions; thread_permissions: Permissions }> } };
   "GET /guilds/{}/plugins": { response: GuildPlugin[] };
   "DELETE /guilds/{}/plugins/{}": { response: undefined };

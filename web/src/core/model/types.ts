@@ -176,6 +176,8 @@ export const MessageType = {
   menuCommand: 23,
   autoMod: 24,
   pollResult: 46,
+  messageMoved: 200,
+  postMoved: 201,
 } as const;
 
 type MessageContent = Replacing<
@@ -205,7 +207,7 @@ export function isUserMessage({ type }: Message): boolean {
   return (
     type === MessageType.plain ||
     type === MessageType.reply ||
-    (type >= 20 && type !== MessageType.autoMod && type !== MessageType.pollResult)
+    (type >= 20 && type < MessageType.messageMoved && type !== MessageType.autoMod && type !== MessageType.pollResult)
   );
 }
 

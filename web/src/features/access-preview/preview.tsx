@@ -51,16 +51,17 @@ export function AccessPreview({ guild, change, label, onShown }: AccessPreviewPr
   useEffect(() => {
     if (counts) onShown?.();
   }, [counts, onShown]);
-  // The one row of a moved thread repeats the totals.
-  const channels = (!change.thread && counts?.channels) || [];
+  const isMove = Boolean(change.thread ?? change.message);
+  // The one row of a move repeats the totals.
+  const channels = (!isMove && counts?.channels) || [];
   const ownLosses = channels.filter((one) => one.lost_by_me).length;
   return (
     <div className="access-preview">
       <LiveRegion>
         {label && `${label} `}
         {!result && t.counting}
-        {counts && <Totals {...counts} ofThread={Boolean(change.thread)} />}
-        {result && !counts && `${change.thread ? t.notMovable : t.failed}: ${errorMessage(result.error)}`}
+        {counts && <Totals {...counts} isMove={isMove} />}
+        {result && !counts && `${isMove ? t.notMovable : t.failed}: ${errorMessage(result.error)}`}
         {counts?.warnings?.map((warning) => (
           <span key={warning} className="danger">
             {" "}
@@ -82,11 +83,11 @@ export function AccessPreview({ guild, change, label, onShown }: AccessPreviewPr
   );
 }
 
-function Totals({ gained, lost, ofThread }: Pick<Counts, "gained" | "lost"> & { ofThread?: boolean }) {
+function Totals({ gained, lost, isMove }: Pick<Counts, "gained" | "lost"> & { isMove?: boolean }) {
   const t = useStrings(accessPreviewStrings);
   return (
     [gained > 0 && t.gained(gained), lost > 0 && t.lost(lost)].filter(Boolean).join(" ") ||
-    (ofThread ? t.sameReaders : t.nobody)
+    (isMove ? t.sameReaders : t.nobody)
   );
 }
 

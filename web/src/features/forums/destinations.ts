@@ -15,6 +15,12 @@ export function destinationsOf(
   });
 }
 
+/** The forums to which the user may move a message. */
+export function forumsFor(channels: readonly Channel[], permissionsIn: (channel: Id) => bigint): Channel[] {
+  const needed = Permission.manageThreads | Permission.sendMessages;
+  return channels.filter((channel) => isForum(channel) && (permissionsIn(channel.id) & needed) === needed);
+}
+
 /** Undefined if the channel cannot hold the thread. */
 function permissionToStart(thread: Channel, channel: Channel): bigint | undefined {
   const isText = channel.type === ChannelType.text;

@@ -14,10 +14,16 @@ import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { EmojiGlyph } from "../emoji/glyph";
 import { contribute, mount } from "../slots/slots";
+import { supportsThreads, threadIdOf } from "../threads/actions";
+import { forumsFor } from "./destinations";
 import { listenForPostKeys } from "./keys";
 import { postPermissions, setAnswer } from "./requests";
 
+const MoveMessage = lazy(async () => (await import("./move-message")).MoveMessage);
 const MoveThread = lazy(async () => (await import("./move-thread")).MoveThread);
+
+/** The flag of a message that a moderator has moved into a forum. */
+const movedFlag = 1 << 25;
 
 function postOf(id: Id) {
   const channel = client.store.channels.get(id);
@@ -41,6 +47,11 @@ function AnswerLabel() {
       {useStrings(postStrings).answer}
     </p>
   );
+}
+
+/** Its author has chosen neither the place nor the title. */
+function MovedLabel() {
+  return <p className="state">{useStrings(moveThreadStrings).movedHere}</p>;
 }
 
 /** The forum's default reaction, if this is a first message that has no reactions and may get one. */
@@ -67,6 +78,7 @@ function DefaultReaction({ message }: { message: Message }) {
 
 mount("beginning", Title, ({ channel }) => postOf(channel));
 mount("message", AnswerLabel, ({ message }) => postOf(message.channel_id)?.answer_id === message.id);
+mount("message", MovedLabel, ({ message }) => message.flags & movedFlag);
 mount("message", DefaultReaction, ({ message }) => offeredReaction(message));
 
 contribute("message-menu-top", ({ message }) => {
@@ -76,6 +88,17 @@ contribute("message-menu-top", ({ message }) => {
   const isAnswer = post.answer_id === message.id;
   const run = () => setAnswer(post, isAnswer ? null : message.id);
   return [{ label: isAnswer ? t.unmarkAnswer : t.markAnswer, icon: "check", run }];
+});
+
+contribute("message-menu", ({ message, guild }) => {
+  const { store } = client;
+  const needed = Permission.manageMessages | Permission.readHistory;
+  const canBegin = !message.author.bot && !("poll" in message) && !message.message_snapshots && !threadIdOf(message);
+  if (!guild || !isUserMessage(message) || !canBegin || !supportsThreads(message.channel_id)) return [];
+  if ((store.permissions({ channel: message.channel_id }) & needed) !== needed) return [];
+  if (forumsFor(store.channelsOf(guild), (channel) => store.permissions({ channel })).length === 0) return [];
+  const run = () => openDialog((close) => <MoveMessage message={message} guild={guild} onClose={close} />);
+  return [{ label: getStrings(moveThreadStrings).message, icon: "forum", run }];
 });
 
 contribute("channel-menu", ({ channel }) => {

@@ -6,12 +6,12 @@ import { type Channel, type Id, isForum, isPost, MessageType } from "../../core/
 import { client } from "../../core/start";
 import { ErrorText, useAttempt } from "../../ui/attempt";
 import { Dialog } from "../../ui/dialog";
-import { Select } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { AccessPreview } from "../access-preview/preview";
 import { useMessage } from "../message-card/use-message";
+import { DestinationPicker } from "./destination-picker";
 import { destinationsOf, tagsAfterMove } from "./destinations";
 import { TagPicker } from "./tags";
 
@@ -26,7 +26,7 @@ export function MoveThread({ thread, onClose }: { thread: Channel; onClose(): vo
     () => destinationsOf(thread, store.channelsOf(guild), (channel) => store.permissions({ channel })),
     [thread, guild],
   );
-  const [chosen, setChosen] = useState<Id>("");
+  const [chosen, setChosen] = useState<Id>();
   const [changedTags, setTags] = useState<Id[]>();
   const [isChecked, setChecked] = useState(false);
   /** The destination whose preview has been shown. */
@@ -38,7 +38,7 @@ export function MoveThread({ thread, onClose }: { thread: Channel; onClose(): vo
   const lacksTag = forum !== undefined && tags.length === 0 && requiresTag(forum);
   const isReady = target !== undefined && previewed === target.id && !busy;
 
-  const choose = (id: Id) => {
+  const choose = (id: Id | undefined) => {
     setChosen(id);
     setTags(undefined);
     setChecked(false);
@@ -54,10 +54,6 @@ export function MoveThread({ thread, onClose }: { thread: Channel; onClose(): vo
       onClose();
     });
   };
-  const labelOf = ({ name = "", parent_id }: Channel) => {
-    const category = store.channels.peek(parent_id ?? "")?.name;
-    return category ? `${name} (${category})` : (name ?? "");
-  };
 
   return (
     <Dialog
@@ -67,16 +63,11 @@ export function MoveThread({ thread, onClose }: { thread: Channel; onClose(): vo
       submitLabel={t.move}
       canSubmit={isReady}
     >
-      <Select
-        label={t.to}
+      <DestinationPicker
+        channels={destinations}
+        chosen={target}
         hint={destinations.length > 0 ? t.hint : t.nowhere}
-        value={target?.id ?? ""}
-        onChange={choose}
-        options={[
-          { value: "", label: t.choose },
-          ...destinations.map((one) => ({ value: one.id, label: labelOf(one) })),
-        ]}
-        data-autofocus
+        onChoose={choose}
       />
       {source && !isForum(source) && <StarterNote thread={thread.id} source={source} />}
       {forum && (

@@ -3,10 +3,12 @@ import { messageStrings } from "strings/message";
 import { noticeStrings } from "strings/notice";
 import { serverNow } from "../../core/clock";
 import { daysBetween, formatDateTime, formatDay, formatTime } from "../../core/i18n/times";
+import { summaryOf } from "../../core/model/summary";
 import {
   type Channel,
   type Id,
   isByWebhook,
+  isUserMessage,
   type Message,
   RelationshipType,
   suppressEmbedsFlag,
@@ -68,7 +70,7 @@ export function MessageCard({ message: whole, guild, title, bodyRef, renderText 
   const body = { ...message, ...forwarded };
   const embeds = (body.flags | message.flags) & suppressEmbedsFlag ? [] : body.embeds;
   const shown = [
-    textOf(body),
+    isUserMessage(message) ? textOf(body) : summaryOf(message),
     message.content && message.poll?.question.text,
     ...embeds.flatMap(({ type, title, description, fields = [] }) => [
       title,

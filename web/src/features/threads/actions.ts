@@ -15,7 +15,8 @@ const hasThread = 32;
 
 /** The id of the thread that a message starts or announces. */
 export function threadIdOf(message: Message): Id | undefined {
-  if (message.type === MessageType.thread) return message.message_reference?.channel_id;
+  const { type, message_reference: named } = message;
+  if (type === MessageType.thread || type === MessageType.messageMoved) return named?.channel_id;
   return message.flags & hasThread ? message.id : undefined;
 }
 

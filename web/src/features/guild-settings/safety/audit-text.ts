@@ -54,6 +54,7 @@ export function sentenceOf(entry: AuditEntry, nameOf: NameOf): string {
       subject: options.role_name ?? nameOf(options.id ?? "") ?? t.unknown,
     });
   }
+  if (type === 111 && options.message_id && target) return t.movedMessage({ actor, target });
   const isTimeout = changes.some(({ key, new_value }) => key === "communication_disabled_until" && new_value);
   const sentence = isTimeout ? "timeOut" : sentences[type];
   if (sentence && target) return t.did[sentence]({ actor, target });
