@@ -246,6 +246,8 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     /// `{}` if the list of other servers or the account's home has changed, or `{home: {mentions, ringing, reachable}}`
     /// with what waits at home.
     case userRemotesUpdate = 123
+    /// `{}`: fetch the unread keyword hits again.
+    case keywordHitsUpdate = 145
     /// `{code, message}`: the person's encoder was refused (protocol 9.8).
     case streamRefusal = 127
 
@@ -395,6 +397,7 @@ extension EventKind {
         case .stageInstanceCreate: Traits("STAGE_INSTANCE_CREATE", bots: .with(.guilds))
         case .stageInstanceUpdate: Traits("STAGE_INSTANCE_UPDATE", bots: .with(.guilds))
         case .stageInstanceDelete: Traits("STAGE_INSTANCE_DELETE", bots: .with(.guilds))
+        case .keywordHitsUpdate: Traits("KEYWORD_HITS_UPDATE", bots: .never)
         case .recentMentionDelete: Traits("RECENT_MENTION_DELETE", bots: .never)
         case .savedMessageCreate: Traits("SAVED_MESSAGE_CREATE", bots: .never)
         case .savedMessageDelete: Traits("SAVED_MESSAGE_DELETE", bots: .never)

@@ -109,7 +109,8 @@ public struct BodyReader: Sendable {
     }
 
     /// A list of texts, each as `name` reads it.
-    mutating func names(_ key: String, count: ClosedRange<Int>, length: ClosedRange<Int>) -> BodyField<[String]> {
+    package mutating func names(_ key: String, count: ClosedRange<Int>, length: ClosedRange<Int>) -> BodyField<[String]>
+    {
         let field = list(key, count: count)
         return field.map { elements in
             elements.enumerated().map { index, element in

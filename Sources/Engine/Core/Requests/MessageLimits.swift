@@ -49,6 +49,8 @@ public enum MessageLimits {
     static let answerFlag = 1 << 26
     /// A moderator has made it the first message of a post.
     static let movedFlag = 1 << 25
-    /// The flags that a sender may set; besides these 4096, silent.
-    public static let senderFlags = suppressEmbedsFlag | 4096 | voiceFlag | componentsFlag | answerFlag
+    /// The flag of a message that notifies nobody.
+    public static let silentFlag = 4096
+    /// The flags that a sender may set.
+    public static let senderFlags = suppressEmbedsFlag | silentFlag | voiceFlag | componentsFlag | answerFlag
 }

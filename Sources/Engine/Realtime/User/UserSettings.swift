@@ -126,6 +126,8 @@ package struct UserSettings: Sendable, Equatable {
         _ = reader.string("locale", length: 2...16)
         _ = reader.snowflakes("restricted_guilds", count: 0...PersonalTable.guildSettings.limit)
         _ = reader.object("friend_source_flags")
+        _ = Keyword.list(&reader)
+        _ = reader.part(QuietHours.key) { QuietHours(&$0) }
         if let status = reader.string("status", length: 1...16).value, PresenceStatus(rawValue: status) == nil {
             reader.refuse("status", code: "BASE_TYPE_CHOICES", message: "Value must be a status.")
         }

@@ -30,8 +30,12 @@ extension UserState {
             case .read(let mark): marks.append(statement(for: mark, at: now))
             case .receipt(let receipt, _):
                 writes.receipts.append(.counter(CounterKey(kind: 2, userID, receipt.channelID), .setReceipt(receipt)))
-            case .settings(let settings, _):
+            case .settings(let settings, let patch):
                 writes.statements.append(.setSettings(settings.json.encoded(), userID: userID))
+                var reader = BodyReader(.object(patch))
+                if reader.has(Keyword.key) {
+                    writes.statements.append(.setKeywords(Keyword.list(&reader), of: userID, at: now))
+                }
             case .receiptsWithdrawn(let channelIDs):
                 writes.statements.append(.deleteReceipts(of: userID, in: channelIDs))
             case .entry(let table, let id, let value):

@@ -21,6 +21,7 @@ public final class Database: Sendable {
     private let calls = Atomic<Int>(0)
     let retryLimits = NIOLockedValueBox(RetryLimits())
     let searchWords = NIOLockedValueBox(SearchWordCache())
+    let keywords = NIOLockedValueBox(KeywordCache())
 
     /// A pool over `configuration`; it connects by itself, now and whenever a connection is lost.
     public init(configuration: DatabaseConfiguration, logger: Logger) throws(StoreError) {

@@ -94,19 +94,23 @@ public struct SearchIndex: Sendable {
                 Statement(Queries.changed, [.ids(changed.map(\.channel)), .ids(changed.map(\.message))]))
             try piece.apply(changed: rows)
         }
+        var keywords = database.keywords.withLockedValue { $0.unexpired }
         if !piece.origins.isEmpty {
             let replies = piece.origins.compactMap { key, origin in origin.target.map { (key: key, target: $0) } }
             let columns: [SQLValue] = [
                 .ids(replies.map(\.key.channel)), .ids(replies.map(\.key.message)), .ids(replies.map(\.target)),
             ]
             let authors = Array(Set(piece.origins.values.map(\.author)))
+            // Keywords are read after the messages, so a message meets all that were chosen before it.
             let found = try await database.lookUp([
-                Statement(Queries.bots, [.ids(authors)]), Statement(Queries.replies, columns),
+                Statement(Queries.bots, [.ids(authors)]), Statement(Queries.replies, columns), keywords.update,
             ])
             try piece.apply(bots: Set(found[0].first?.ids(0) ?? []), replies: found[1])
+            try keywords.apply(found[2])
+            database.keywords.withLockedValue { $0 = keywords }
         }
         let moved = piece.movedCursors
-        let won = try await write(moved, piece)
+        let won = try await write(moved, piece, keywords.matcher)
         return (won, moved.filter { won.contains($0.channel) && piece.isFull($0.channel) })
     }
 
@@ -118,7 +122,9 @@ public struct SearchIndex: Sendable {
     static func indexTitles(of ids: [ChannelID]) -> Statement { Statement(Queries.titles, [.ids(ids)]) }
 
     /// Returns the channels in which no other step came first.
-    private func write(_ cursors: [Cursor], _ piece: SearchStep) async throws(StoreError) -> Set<ChannelID> {
+    private func write(_ cursors: [Cursor], _ piece: SearchStep, _ matcher: KeywordMatcher) async throws(StoreError)
+        -> Set<ChannelID>
+    {
         let words = piece.words()
         let cache = servesSearch ? NIOLockedValueBox(SearchWordCache()) : database.searchWords
         let stems = try await SearchStems(of: words.spellings, cache: cache, in: database)
@@ -131,7 +137,8 @@ public struct SearchIndex: Sendable {
             let kept = won.count == cursors.count ? words : piece.words(where: won.contains)
             let threads = cursors.filter { $0.title != nil && won.contains($0.channel) }.map(\.channel)
             let posts = threads.isEmpty ? [] : [PostSearch.index(threads)]
-            let locking = posts + [Self.lock, Self.indexTitles(of: threads + piece.entries.keys.map(\.message))]
+            let hits = piece.keywordHits(of: matcher, in: won, at: .now()).map { [$0] } ?? []
+            let locking = hits + posts + [Self.lock, Self.indexTitles(of: threads + piece.entries.keys.map(\.message))]
             let listed = try SearchVocabulary.complete(
                 kept.ids, unlisted: unlisted, stems: stems, after: locking, in: transaction)
             return (won, listed)

@@ -7,6 +7,19 @@ struct SearchStep {
         let message: MessageID
     }
 
+    /// Where an entry comes from.
+    struct Origin {
+        let author: UserID
+        /// The message that it replies to.
+        let target: MessageID?
+        let guild: GuildID?
+        let isImported: Bool
+        /// Whether the message is indexed for the first time.
+        let isNew: Bool
+        /// Whether it is neither silent nor edited.
+        let notifies: Bool
+    }
+
     /// Bounds for long messages: terms of new and stale entries, and changed messages. A step that always timed out would stop the sweep.
     private static let termLimit = 30_000
     private static let changeLimit = 100
@@ -18,8 +31,7 @@ struct SearchStep {
     private var cursors: [ChannelID: SearchIndex.Cursor] = [:]
     private var rowCounts: [ChannelID: Int] = [:]
     private var termCount = 0
-    /// The author of each new entry, and the message that it replies to.
-    private(set) var origins: [Key: (author: UserID, target: MessageID?)] = [:]
+    private(set) var origins: [Key: Origin] = [:]
     /// How far the stale entries of a channel were made again, where some may remain.
     private(set) var renewedUpTo: [ChannelID: MessageID] = [:]
 
@@ -30,6 +42,8 @@ struct SearchStep {
 
     /// Whether the channel may have more new messages or log entries.
     func isFull(_ channel: ChannelID) -> Bool { rowCounts[channel, default: 0] >= share }
+
+    func titleTerms(of channel: ChannelID) -> SearchTerms? { cursors[channel]?.titleTerms }
 
     var movedCursors: [SearchIndex.Cursor] {
         cursors.values.map { cursor in
@@ -78,7 +92,7 @@ struct SearchStep {
                 continue
             }
             rowCounts[channel, default: 0] += 1
-            let id = try index(row)
+            let id = try index(row, isNew: true)
             cursors[channel]?.message = id
         }
     }
@@ -114,13 +128,16 @@ struct SearchStep {
         }
     }
 
-    private mutating func index(_ row: Row) throws(StoreError) -> MessageID {
+    private mutating func index(_ row: Row, isNew: Bool = false) throws(StoreError) -> MessageID {
         let channel = try row.id("channel_id")
         let stored = try MessageColumns.read(row, guildID: cursors[channel]?.guild)
         if !stored.isDeleted, let terms = SearchTerms(stored.message) {
             let (key, message) = (Key(channel: channel, message: stored.message.id), stored.message)
             entries[key] = terms
-            origins[key] = (message.authorID, message.kind == .reply ? message.reference?.messageID : nil)
+            origins[key] = Origin(
+                author: message.authorID, target: message.kind == .reply ? message.reference?.messageID : nil,
+                guild: cursors[channel]?.guild, isImported: message.seq <= 0, isNew: isNew,
+                notifies: message.flags & MessageLimits.silentFlag == 0 && message.editedAt == nil)
             termCount += terms.count
         }
         return stored.message.id

@@ -82,6 +82,11 @@ struct SearchTerms {
 
     var count: Int { tags.count + words.count + pieces.count }
 
+    /// Visits its words and their parts in order, each in its plain form.
+    func forEachWord(_ body: (_ plain: String, _ position: Int) -> Void) {
+        for index in words.indices { body(words[index].plain, positions[index]) }
+    }
+
     /// Visits its words that have forms. The vocabulary lists them, and `vector` needs the stems of both strings.
     func forEachStemmed(_ body: (_ spelling: String, _ plain: String) -> Void) {
         for index in words.indices { if let spelling = words[index].spelling { body(spelling, words[index].plain) } }

@@ -47,6 +47,10 @@ extension Table {
         Table("uploads", guild: .trigger("follow_uploads"), account: .shared, export: .both, restore: .follows),
         Table("borrowed_files", guild: .trigger("follow_borrowed_files"), export: .omitted, restore: .follows),
         Table("mentions", guild: .trigger("index_mentions"), account: .shared, export: .omitted, restore: .follows),
+        Table(
+            "keyword_hits", guild: .trigger("forget_keyword_hits"), account: .shared, export: .omitted,
+            restore: .follows),
+        Table("keyword_changes", guild: .expire, account: .expire, export: .omitted, restore: .backup),
         Table("message_spans", guild: .trigger("forget_message_span"), export: .omitted, restore: .backup),
         Table("search_posts", guild: .cascade, export: .omitted, restore: .follows),
         Table(
@@ -242,6 +246,8 @@ extension Table {
         Table(
             "user_settings", guild: .keep("only the person edits them"), account: .purge("user_id"), export: .person,
             restore: .current("people's settings", of: .user)),
+        Table(
+            "keywords", account: .purge("user_id"), export: .omitted, restore: .current("people's keywords", of: .user)),
         Table(
             "relationships", account: .purge("user_id"), export: .person,
             restore: .current("friends and blocks", of: .user, .user("other_id"))),

@@ -11,7 +11,7 @@ extension Route {
         "/soundboard-default-sounds", "/stage-instances", "/sticker-packs", "/stickers", "/users/{user}", "/voice",
         "/users/@me/channels", "/users/@me/connections", "/users/@me/guilds", "/users/@me/join-request-guilds",
         "/users/@me/mentions", "/users/@me/messages", "/users/@me/notes", "/users/@me/relationships",
-        "/users/@me/reminders", "/users/@me/drafts", "/attachments",
+        "/users/@me/reminders", "/users/@me/drafts", "/users/@me/keyword-hits", "/attachments",
         "/users/@me/saved-messages", "/users/@me/settings", "/users/@me/uploads",
     ]
 

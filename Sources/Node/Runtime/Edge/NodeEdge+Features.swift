@@ -33,6 +33,9 @@ extension NodeEdge {
         let homes = HomeSignIn(
             system: accounts, services: services, http: outgoing, gate: store.settings.registrationGate
         ) { [settings = store.settings] in settings.current(\.homes) }
+        let connectedUsers: PruneFeature.ConnectedUsers = { [realtime = engine.realtime] before, limit in
+            try await realtime.users(connectedTo: Int(node), before: before, limit: limit)
+        }
         let features: [any Feature] = [
             ServerFeature(services: services),
             UserFeature(services: services),
@@ -42,9 +45,8 @@ extension NodeEdge {
             SoundboardFeature(services: services),
             MemberFeature(services: services),
             BanExpiryFeature(services: services, database: database),
-            PruneFeature(services: services, database: database) { [realtime = engine.realtime] before, limit in
-                try await realtime.users(connectedTo: Int(node), before: before, limit: limit)
-            },
+            PruneFeature(services: services, database: database, connectedUsers: connectedUsers),
+            KeywordFeature(services: services, database: database, connectedUsers: connectedUsers),
             ChannelFeature(services: services),
             ThreadFeature(
                 services: services, forums: ForumRoutes(services: services, database: database, search: store.search),

@@ -71,6 +71,7 @@ EXEMPT = {
     "It is ignored.": "op:13 op:37 op:41",
     "test_access.py opens and resumes a session after each loss.": "op:2 op:6 READY RESUMED",
     "It needs a node's death. test_rollback.py tries it with a member who may not view the channel.": "CHANNEL_ROLLBACK",
+    "It has no data. test_keywords.py tries who gets it.": "KEYWORD_HITS_UPDATE",
     "It is itself the news of a block. test_same_state.py tries who gets it.": "READ_RECEIPTS_UPDATE",
     "Scene.watch sends it before and after each loss.": "op:14 op:102",
 }

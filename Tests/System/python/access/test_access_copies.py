@@ -42,7 +42,7 @@ OTHERS = {
     "it stays in its source's channel": "message:reply message:threadStarter message:pollResult table:channel_log table:polls table:uploads",
     "nobody reads it": "table:deleted_messages",
     "its reader is checked against the source's channel": """table:reports table:borrowed_files table:search_entries table:search_titles
-        table:search_words""",
+        table:search_words table:keyword_hits""",
     "it holds no words of a message": """plugin:custom-commands plugin:feeds plugin:giveaways plugin:greeting plugin:levels plugin:role-menus
         plugin:tickets plugin:voice-rooms plugin:warnings
         message:plain message:recipientAdded message:recipientRemoved message:call message:channelNameChanged message:channelIconChanged

@@ -29,13 +29,20 @@ package struct PushNews: Sendable {
 
 extension PendingPushes {
     /// The news as they stand now, without what is deleted, read, blocked or in a message request. Access is not checked.
-    package func news(for asked: [(push: PendingPush, filter: PushFilter)]) async throws(StoreError)
+    /// - Parameter quiet: the people whose quiet hours it is. Only new messages of those whom they allow count for them.
+    package func news(for asked: [(push: PendingPush, filter: PushFilter)], quiet: [UserID: QuietHours])
+        async throws(StoreError)
         -> [PendingPush.Key: PushNews]
     {
         guard !asked.isEmpty else { return [:] }
+        let authors = asked.map { one in
+            quiet[one.push.user].map {
+                "{\($0.allowed.map { "\(Int64(truncatingIfNeeded: $0.rawValue))" }.joined(separator: ","))}"
+            }
+        }
         let values: [SQLValue] = [
             .ids(asked.map(\.push.key.login)), .ids(asked.map(\.push.key.subject)), .ids(asked.map(\.push.user)),
-            .intArray(asked.map(\.filter.rawValue)),
+            .intArray(asked.map(\.filter.rawValue)), .textArray(authors),
         ]
         let found = try await database.lookUp(Statement(Queries.news, values)).map(Self.newsColumns.read)
         return Dictionary(found) { first, _ in first }
@@ -77,18 +84,20 @@ extension PendingPushes.Queries {
 
     private static let notifies = """
         m.deleted_at IS NULL AND m.kind IN (0, 19, 20, 23) AND m.flags & 4096 = 0 AND m.author_id <> ALL (reader.ignored)
+            AND (reader.authors IS NULL OR m.author_id = ANY (reader.authors))
         """
 
     static let news = PreparedQuery(
         "pendingPushes.news",
         """
-        SELECT \(PendingPushes.newsColumns) FROM unnest($1, $2, $3, $4) AS asked (login_id, channel_id, user_id, filter)
+        SELECT \(PendingPushes.newsColumns) FROM unnest($1, $2, $3, $4, $5) AS asked (login_id, channel_id, user_id, filter, authors)
         CROSS JOIN LATERAL (SELECT * FROM pending_pushes WHERE login_id = asked.login_id AND subject_id = asked.channel_id OFFSET 0) p
         CROSS JOIN LATERAL (SELECT * FROM channels WHERE id = asked.channel_id AND deleted_at IS NULL OFFSET 0) c
         CROSS JOIN LATERAL (
             SELECT greatest(p.first_id - 1, (c.joined_after ->> asked.user_id::text)::bigint,
+                    CASE WHEN asked.authors IS NOT NULL THEN p.message_id - 1 END,
                     (SELECT last_message_id FROM read_states WHERE user_id = asked.user_id AND channel_id = c.id)) AS mark,
-                greatest(p.message_id - 1, p.pushed_id) AS told,
+                greatest(p.message_id - 1, p.pushed_id) AS told, asked.authors::bigint[] AS authors,
                 asked.user_id || ARRAY(SELECT other_id FROM relationships WHERE user_id = asked.user_id AND own_blocks) AS ignored,
                 ARRAY[asked.user_id] || CASE WHEN \(wants(.everyone)) THEN ARRAY[c.guild_id, 0] END
                     || (SELECT roles FROM members WHERE \(wants(.roles)) AND guild_id = c.guild_id AND user_id = asked.user_id) AS targets
@@ -107,10 +116,19 @@ extension PendingPushes.Queries {
                         WHERE target_id = target AND channel_id <= c.id AND (channel_id, message_id) > (c.id, reader.mark)
                         ORDER BY channel_id DESC, message_id DESC LIMIT \(PushNews.countLimit)) named
                     CROSS JOIN LATERAL (SELECT * FROM messages WHERE channel_id = c.id AND id = named.message_id OFFSET 0) m
-                    WHERE \(notifies)) found
+                    WHERE \(notifies)
+                    UNION ALL
+                    SELECT m.id, false FROM keywords k
+                    CROSS JOIN LATERAL (SELECT * FROM members WHERE guild_id = c.guild_id AND user_id = k.user_id OFFSET 0) member
+                    CROSS JOIN LATERAL (
+                        SELECT message_id FROM keyword_hits h
+                        WHERE \(KeywordHits.Queries.counts) AND h.channel_id + 0 = c.id AND h.message_id > reader.mark
+                        ORDER BY message_id DESC LIMIT \(PushNews.countLimit)) hit
+                    CROSS JOIN LATERAL (SELECT * FROM messages WHERE channel_id = c.id AND id = hit.message_id OFFSET 0) m
+                    WHERE k.user_id = asked.user_id AND \(notifies)) found
                 GROUP BY id) wanted) n
         WHERE n.added > 0
-        """, Array(repeating: .int8Array, count: 4))
+        """, Array(repeating: .int8Array, count: 4) + [.textArray])
 
     static let guildName = PreparedQuery("pendingPushes.guildName", "SELECT name FROM guilds WHERE id = $1", [.int8])
     static let userNames = PreparedQuery(

@@ -11,6 +11,15 @@ public struct Settings: Sendable {
         try Self.read(try await database.run(Self.statement(of: [userID])))
     }
 
+    /// The quiet hours of those among some people for whom it is that time.
+    package func quietHours(of userIDs: [UserID], at now: Timestamp) async throws(StoreError) -> [UserID: QuietHours] {
+        guard !userIDs.isEmpty else { return [:] }
+        let stored = try await database.lookUp(Statement(Queries.quiet, [.ids(userIDs)])).byID { try $0.bytes(1) }
+        return stored.compactMapValues { (try? JSON.parse($0)).flatMap { QuietHours(in: $0) } }.filter {
+            $0.value.includes(now)
+        }
+    }
+
     static func statement(of userIDs: [UserID]) -> Statement { Statement(Queries.find, [.ids(userIDs)]) }
     static func read(_ rows: some Collection<Row>) throws(StoreError) -> [UInt8]? { try rows.first?.bytes(0) }
 
@@ -18,5 +27,10 @@ public struct Settings: Sendable {
         static let find = PreparedQuery(
             "settings.find", "SELECT settings, user_id AS wanted_id FROM user_settings WHERE user_id = ANY ($1)",
             [.int8Array])
+        static let quiet = PreparedQuery(
+            "settings.quiet",
+            """
+            SELECT user_id, settings FROM user_settings WHERE user_id = ANY ($1) AND position('"\(QuietHours.key)":{'::bytea IN settings) > 0
+            """, [.int8Array])
     }
 }

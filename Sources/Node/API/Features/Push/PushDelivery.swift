@@ -9,7 +9,9 @@ struct PushDelivery: Sendable {
     /// The server's public origin.
     let origin: String
 
-    func deliver(_ push: PendingPush, news: PushNews?, sharing contents: PushContents) async throws
+    /// - Parameter quiet: the person's quiet hours, if it is that time. The news respect them already.
+    func deliver(_ push: PendingPush, news: PushNews?, during quiet: QuietHours?, sharing contents: PushContents)
+        async throws
         -> WebPushClient.Outcome
     {
         switch push.kind {
@@ -19,7 +21,8 @@ struct PushDelivery: Sendable {
                 try await payload(of: news, for: push, sharing: contents)
             }
         case .friendRequest:
-            guard let request = try await Relationships(reader.database).find(of: push.user, with: push.key.subject),
+            guard quiet?.allowed.contains(push.key.subject) != false,
+                let request = try await Relationships(reader.database).find(of: push.user, with: push.key.subject),
                 request.kind == .incoming, push.settings["mobile_push"]?.boolValue != false,
                 let sender = try await Users(reader.database).find(push.key.subject)
             else { return .unwanted }
@@ -27,6 +30,7 @@ struct PushDelivery: Sendable {
                 PushPayload.ofFriendRequest(by: sender, origin: origin)
             }
         case .loginExpiring:
+            guard quiet == nil else { return .held(seconds: 600) }
             return try await client.send(
                 PushPayload.ofExpiringLogin(origin: origin), topic: "login", to: push.device, of: push.key.login)
         case nil: return .held(seconds: 10)

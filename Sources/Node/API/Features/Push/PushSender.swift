@@ -54,14 +54,15 @@ actor PushSender {
     private func begin(_ batch: [PendingPush], start: PushTasks.Start) async throws {
         let now = Timestamp.now()
         let filters = batch.filter { $0.kind == .message }.map { (push: $0, filter: $0.filter(at: now)) }
-        let news = try await queue.news(for: filters.filter { !$0.filter.isEmpty })
+        let quiet = try await Settings(delivery.reader.database).quietHours(of: batch.map(\.user), at: now)
+        let news = try await queue.news(for: filters.filter { !$0.filter.isEmpty }, quiet: quiet)
         let contents = PushContents()
         for (index, push) in batch.enumerated() where running.insert(push.key).inserted {
             let (news, delay) = (news[push.key], push.audience > Self.burstLimit ? 500 * index / batch.count : 0)
             start { [delivery] in
                 if delay > 0 { try? await Task.sleep(for: .milliseconds(delay)) }
                 let outcome = await delivery.client.record(for: push.user) {
-                    try await delivery.deliver(push, news: news, sharing: contents)
+                    try await delivery.deliver(push, news: news, during: quiet[push.user], sharing: contents)
                 }
                 await self.end(push, upTo: news?.newest, outcome)
             }

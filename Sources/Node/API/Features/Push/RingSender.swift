@@ -58,13 +58,15 @@ actor RingSender {
     private func add(_ rings: [RingChange]) async throws {
         let found = try await client.subscriptions.callees(of: rings.map { ($0.channelID, $0.userID, $0.caller.id) })
         let now = Timestamp.now()
+        let quiet = try await Settings(client.subscriptions.database).quietHours(of: rings.map(\.userID), at: now)
         var heard: [(user: UserID, channel: ChannelID, seconds: Int64)] = []
         for callee in found.sorted(by: { $0.index < $1.index }) {
             let (ring, preferences) = (rings[callee.index], PushPreferences(settings: callee.settings))
-            if callee.isWelcome, !preferences.isMuted([ring.channelID], at: now) {
+            let isWelcome = callee.isWelcome && quiet[ring.userID]?.allowed.contains(ring.caller.id) != false
+            if isWelcome, !preferences.isMuted([ring.channelID], at: now) {
                 heard.append((ring.userID, ring.channelID, ring.state == .ringing ? RingChange.seconds : 0))
             }
-            let mayAlert = callee.isWelcome && preferences.allowsPush(in: [ring.channelID], at: now)
+            let mayAlert = isWelcome && preferences.allowsPush(in: [ring.channelID], at: now)
             for key in callee.logins.map({ Key(login: $0, channel: ring.channelID) }) {
                 if waiting.count < Self.limit || waiting[key] != nil {
                     waiting[key] = Push(ring: ring, mayAlert: mayAlert)

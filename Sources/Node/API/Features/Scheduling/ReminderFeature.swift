@@ -122,7 +122,8 @@ public struct ReminderFeature: Feature {
         let (user, login) = (item.keys[0], item.keys[2])
         guard let (reminder, firedAt) = try await reminders.push(item) else { return }
         guard let device = try await client.subscriptions.find(of: login),
-            var shown = try await show(reminder, to: user), try await !services.reach(of: user).wantsQuiet
+            var shown = try await show(reminder, to: user), try await !services.reach(of: user).wantsQuiet,
+            try await Settings(database).quietHours(of: [user], at: .now()).isEmpty
         else { return try await reminders.finishPush(item) }
         let text = try await pushText(of: reminder, shown, for: user)
         shown["text"] = JSON.string(text.text)

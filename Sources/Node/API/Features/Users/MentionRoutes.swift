@@ -9,11 +9,14 @@ struct MentionRoutes {
     @RouteBuilder var routes: [Route] {
         Route(
             .get, "/users/@me/mentions", "List recent mentions", access: .person,
-            query: ["limit?": .range(1, 100), "before?": .id, "guild_id?": .id, "everyone?": .bool, "roles?": .bool],
+            query: [
+                "limit?": .range(1, 100), "before?": .id, "guild_id?": .id, "everyone?": .bool, "roles?": .bool,
+                "keywords?": .bool,
+            ],
             response: .list(.message),
             notes: """
-                It lists those in guilds of the last 30 days, the newest first, 25 by default. `everyone=false` and
-                `roles=false` leave out those kinds.
+                It lists those in guilds of the last 30 days, the newest first, 25 by default. `everyone=false`,
+                `roles=false` and `keywords=false` leave out those kinds.
                 """
         ) { try await list($0) }
         Route(
@@ -32,6 +35,7 @@ struct MentionRoutes {
         filter.before = try request.query.snowflake("before")
         filter.includesEveryone = try request.query.flag("everyone") ?? true
         filter.includesRoles = try request.query.flag("roles") ?? true
+        filter.includesKeywords = try request.query.flag("keywords") ?? true
         let caller = try request.caller.userID
         let budget = ByteBudget(Services.heldListBytes)
         var messages: [Services.ListedMessage] = []

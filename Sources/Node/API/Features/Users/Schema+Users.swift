@@ -41,6 +41,11 @@ extension Schema {
                 "emoji_id?": .nullable(.id), "expires_at?": .nullable(.time),
             ]), "restricted_guilds?": .nullable(.list(.id)), "default_guilds_restricted?": .nullable(.bool),
             "friend_source_flags?": .nullable(.object), "read_receipts?": .nullable(.bool),
+            "notification_keywords?": .nullable(.list(.string(1, 100), 0, 50)),
+            "quiet_hours?": .nullable([
+                "start": .string(5, 5), "end": .string(5, 5), "time_zone": .string(1, 64),
+                "allowed_user_ids?": .nullable(.list(.id, 0, 100)),
+            ]),
         ])
     static let notifications = named(
         "Notifications",

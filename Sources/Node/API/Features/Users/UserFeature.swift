@@ -75,8 +75,10 @@ public struct UserFeature: Feature {
         Route(
             .patch, "/users/@me/settings", "Change settings", access: .person, body: .settings, response: .settings,
             notes: "It merges one level deep."
-        ) {
-            try await services.perform(.updateSettings, $0, body: $0.json())
+        ) { request in
+            let body = try await request.json()
+            if body[Keyword.key] != .none || body[QuietHours.key] != .none { try services.version.require(.seven) }
+            return try await services.perform(.updateSettings, request, body: body)
         }
         Route(
             .patch, "/users/@me/guilds/{guild}/settings", "Change notification settings", access: .person,
