@@ -101,6 +101,7 @@ export interface GatewayEvents {
   INVITE_CREATE: OfGuild;
   INVITE_DELETE: OfGuild;
   MEMBER_LIST_UPDATE: MemberListUpdate;
+  KEYWORD_HITS_UPDATE: object;
   MENTIONS_UPDATE: MentionsUpdate;
   MESSAGE_ACK: OfChannel<{ message_id: Id; mention_count?: number; manual?: boolean }>;
   MESSAGE_CREATE: Message & { member?: Omit<Member, "user"> };
@@ -163,6 +164,10 @@ export interface GatewayEvents {
 
 /** The events that the client emits itself. */
 export interface ClientEvents {
+  /** A new message has one of the person's keywords. */
+  KEYWORD_HIT: Message;
+  /** These messages are no unread hits any more. */
+  KEYWORD_HITS_ENDED: { channel_id: Id; ids: Id[] };
   CHANNEL_PRESSED: Channel;
   /** A channel whose earlier events were missed. */
   CHANNEL_WATCHED: Id;

@@ -320,6 +320,9 @@ export interface Settings {
   /** Whether a stranger's first DM arrives as a request; on unless false. */
   message_requests?: boolean;
   hide_public_name?: boolean;
+  notification_keywords?: string[] | null;
+  /** The times are as in "22:30". */
+  quiet_hours?: { start: string; end: string; time_zone: string; allowed_user_ids?: Id[] | null } | null;
   /** The order of the guild rail; guilds that are not named come first. */
   guild_folders?: readonly GuildFolder[];
   [key: string]: unknown;

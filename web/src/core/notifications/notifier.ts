@@ -45,7 +45,16 @@ export class Notifier {
   }
 
   onMessage(message: Message): void {
-    if (!shouldNotify(this.#store, message)) return;
+    if (shouldNotify(this.#store, message)) this.#add(message);
+  }
+
+  /** What notifies without its keyword has done so already, and an edit notifies nobody. */
+  onKeywordHit(message: Message): void {
+    if (message.edited_timestamp || shouldNotify(this.#store, message)) return;
+    if (shouldNotify(this.#store, message, true)) this.#add(message);
+  }
+
+  #add(message: Message): void {
     this.#batch.push(message);
     if (this.#batch.length > 1) return;
     const isLeader = "locks" in navigator ? () => this.#isLeader : electLeader();

@@ -3,9 +3,10 @@ import type { Guild, Message } from "../model/types";
 import { MessageType, RelationshipType, silentFlag } from "../model/types";
 import { mentionsUser } from "../store/mentions";
 import type { Store } from "../store/store";
+import { isQuiet } from "./quiet-hours";
 
 /** Older messages arrived during a sleep, and make no sound. */
-const maxAgeMs = 60_000;
+export const maxAgeMs = 60_000;
 
 export const allMessagesFeature = "ALL_MESSAGE_NOTIFICATIONS_ENABLED";
 
@@ -14,14 +15,14 @@ export function defaultLevel(guild: Guild | undefined): number {
   return guild?.features?.includes(allMessagesFeature) && (guild.member_count ?? 0) <= 2500 ? 0 : 1;
 }
 
-/** Whether the user's settings for the guild and channel ask for a notification. */
-export function shouldNotify(store: Store, message: Message): boolean {
+/** Whether the user's settings for the guild and channel ask for a notification. A keyword counts as a mention by name. */
+export function shouldNotify(store: Store, message: Message, hasKeyword = false): boolean {
   const me = store.me.get();
   const channel = store.channels.peek(message.channel_id);
   if (!me || !channel || message.author.id === me.id || message.flags & silentFlag) return false;
   // The ring notifies.
   if (message.type === MessageType.call) return false;
-  if (store.settings.get().status === "dnd") return false;
+  if (store.settings.get().status === "dnd" || isQuiet(store.settings.get(), message.author.id)) return false;
   if (store.relationships.peek(message.author.id)?.type === RelationshipType.blocked) return false;
   if (channel.is_message_request || store.isMuted(channel)) return false;
   const guild = channel.guild_id;
@@ -30,6 +31,7 @@ export function shouldNotify(store: Store, message: Message): boolean {
   const chosen = [...store.notificationSettings(channel), settings].map((one) => one?.message_notifications ?? 3);
   const level = chosen.find((one) => one !== 3) ?? (channel.member ? 0 : defaultLevel(store.guilds.peek(guild)));
   if (level === 2) return false;
+  if (hasKeyword) return true;
   // A thread that one has not joined notifies only by a mention.
   if (level === 0 && (!channel.thread_metadata || channel.member)) return true;
   const unsuppressed = {

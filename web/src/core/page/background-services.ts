@@ -1,4 +1,5 @@
 import type { Api } from "../api/api";
+import { subscribe } from "../event-bus";
 import type { Id, Message } from "../model/types";
 import type { Ready } from "../model/wire";
 import type { LocalNotifications } from "../notifications/local-notifications";
@@ -41,6 +42,10 @@ export class BackgroundServices {
     this.#worker = new ServiceWorkerClient(upgrade);
     this.#notifier = new Notifier(store, notifications, this.#worker);
     this.#started = this.#worker.start((path) => notifications.open(path));
+    subscribe({
+      KEYWORD_HIT: (message) => this.#notifier.onKeywordHit(message),
+      KEYWORD_HITS_ENDED: ({ channel_id, ids }) => this.#notifier.withdraw(channel_id, ids),
+    });
     watchActivity(onActivity);
     watchSleep(onWake);
     fetchUnreadThreads(api, store.server);

@@ -13,6 +13,7 @@ import { useTitle } from "../../ui/title";
 import { useValue } from "../../ui/value";
 import { Drafts } from "./drafts";
 import { focusList, useInboxKeys } from "./keys";
+import { hitCount } from "./keyword-hits";
 import { Bookmarks, Mentions } from "./messages";
 import { closeConversation } from "./navigation";
 import { ReminderList } from "./reminder-list";
@@ -27,6 +28,7 @@ export function InboxList() {
   const { inbox } = useStrings(inboxEntryStrings);
   const tab = useValue(() => openTab.get(), []);
   const due = useValue(dueCount, []);
+  const hits = useValue(() => hitCount(), []);
   const path = useValue(() => currentPath.get(), []);
   const element = useRef<HTMLDivElement>(null);
   useInboxKeys(element);
@@ -48,7 +50,7 @@ export function InboxList() {
         value={tab}
         tabs={[
           { value: "unreads", label: t.unreads },
-          { value: "mentions", label: t.mentions },
+          { value: "mentions", label: t.mentions, count: hits },
           { value: "saved", label: t.saved, count: due },
           { value: "drafts", label: t.drafts },
         ]}

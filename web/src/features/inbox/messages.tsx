@@ -19,7 +19,7 @@ import { bookmarks, type MentionFilter, mentions, type Source } from "./sources"
 import { setBookmark } from "./state";
 
 // It stays for when the inbox opens again.
-const mentionFilter = new Cell<MentionFilter>({ guild: "", everyone: true, roles: true });
+const mentionFilter = new Cell<MentionFilter>({ guild: "", everyone: true, roles: true, keywords: true });
 
 /** The bookmarks that have no reminder: those stand above them. */
 export function Bookmarks() {
@@ -43,11 +43,12 @@ export function Bookmarks() {
   );
 }
 
-/** The person's recent mentions, read or not. */
+/** The person's recent mentions and keyword hits, read or not. */
 export function Mentions() {
   const t = useStrings(inboxStrings);
   const chosen = useValue(() => mentionFilter.get(), []);
   const guilds = useValue(() => client.store.guildOrder.get().flatMap((id) => client.store.guilds.get(id) ?? []), []);
+  const hasKeywords = useValue(() => Boolean(client.store.settings.get().notification_keywords?.length), []);
   // The person may have left the chosen community.
   const guild = guilds.some(({ id }) => id === chosen.guild) ? chosen.guild : "";
   const source = useMemo(() => mentions({ ...chosen, guild }), [chosen, guild]);
@@ -64,7 +65,7 @@ export function Mentions() {
             </option>
           ))}
         </select>
-        {(["everyone", "roles"] as const).map((kind) => (
+        {(["everyone", "roles", ...(hasKeywords ? ["keywords" as const] : [])] as const).map((kind) => (
           <button
             key={kind}
             type="button"

@@ -20,6 +20,7 @@ import { useValue } from "../../ui/value";
 import { excerpt } from "../markdown/excerpt";
 import { namesIn } from "../markdown/names";
 import { contribute, mount } from "../slots/slots";
+import { followHits, hitCount } from "./keyword-hits";
 import { announce, dueCount, withdraw } from "./reminders";
 import { closeInbox, icons, inboxPath, isBookmarked, openedFrom, openTab, setBookmark } from "./state";
 
@@ -37,12 +38,13 @@ function toggle(): void {
   navigate(inboxPath);
 }
 
-/** The number of due reminders, and the name of a button that shows it. */
+/** The number of due reminders and unread keyword hits, and the name of a button that shows it. */
 function useDue(): [number, string] {
-  const { inbox } = useStrings(inboxEntryStrings);
+  const { inbox, hits: nameHits } = useStrings(inboxEntryStrings);
   const t = useStrings(reminderEntryStrings);
   const due = useValue(dueCount, []);
-  return [due, due > 0 ? `${inbox}, ${t.count(due)}` : inbox];
+  const hits = useValue(() => hitCount(), []);
+  return [due + hits, [inbox, due > 0 && t.count(due), hits > 0 && nameHits(hits)].filter(Boolean).join(", ")];
 }
 
 function HeaderButton() {
@@ -108,4 +110,5 @@ subscribe({
   LOGGED_OUT: () => openedFrom.set("/"),
 });
 
+followHits();
 addErrorMessages(inboxReasonsStrings);

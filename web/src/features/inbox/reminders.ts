@@ -3,6 +3,7 @@ import { reminderEntryStrings } from "strings/reminderEntry";
 import { hasReturned } from "../../core/channel-return";
 import { getStrings } from "../../core/i18n/strings";
 import type { Id } from "../../core/model/types";
+import { isQuiet } from "../../core/notifications/quiet-hours";
 import { listVersions } from "../../core/query/lists";
 import { declareQuery } from "../../core/query/query";
 import { versioned } from "../../core/query/versioned";
@@ -75,6 +76,7 @@ function show(reminder: Reminder): void {
   const t = getStrings(reminderEntryStrings);
   const about = (reminder.type !== "event" && textOfReminder(reminder, 80)) || reminder.title;
   toast(`${t[reminder.type]}: ${about}`, { label: t.view, run: () => navigate(reminderPath(reminder)) });
+  if (isQuiet(client.store.settings.get())) return;
   const { preferences, permission } = client.notifications;
   if (document.hasFocus() || !preferences.get().desktop || permission.get() !== "granted") return;
   withWorker((worker) =>

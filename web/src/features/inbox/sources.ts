@@ -14,6 +14,7 @@ export interface MentionFilter {
   readonly guild: Id;
   readonly everyone: boolean;
   readonly roles: boolean;
+  readonly keywords: boolean;
 }
 
 const limit = 25;
@@ -45,10 +46,10 @@ function commonHandlers(list: MessageList): Handlers {
   };
 }
 
-export function mentions({ guild, everyone, roles }: MentionFilter): Source {
+export function mentions({ guild, everyone, roles, keywords }: MentionFilter): Source {
   return {
     async fetch(before, signal) {
-      const query = { limit, before, guild_id: guild || undefined, everyone, roles };
+      const query = { limit, before, guild_id: guild || undefined, everyone, roles, keywords };
       const messages = await client.api.get("/users/@me/mentions", query, signal);
       return { messages, next: messages[limit - 1]?.id };
     },
@@ -56,6 +57,8 @@ export function mentions({ guild, everyone, roles }: MentionFilter): Source {
       ...commonHandlers(list),
       MESSAGE_CREATE: (message: Message) => mayMentionMe(message) && list.refresh(),
       MENTIONS_UPDATE: () => list.refresh(),
+      KEYWORD_HITS_UPDATE: () => keywords && list.refresh(),
+      USER_SETTINGS_UPDATE: (changed) => "notification_keywords" in changed && list.refresh(),
       RECENT_MENTION_DELETE: ({ message_id }: { message_id: Id }) => list.remove([message_id]),
     }),
   };

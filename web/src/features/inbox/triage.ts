@@ -10,6 +10,7 @@ import { isFavorite } from "../../core/store/favorites";
 import { announce } from "../../ui/announcer";
 import { askToConfirm } from "../../ui/confirm-button";
 import { tryOrToast } from "../../ui/toast";
+import { hitCount } from "./keyword-hits";
 import { closeConversation, conversationPath, openChannel, showPath } from "./navigation";
 
 const groups = ["called", "threads", "favorites", "channels"] as const;
@@ -17,7 +18,7 @@ type Group = (typeof groups)[number];
 
 function groupOf(channel: Channel): Group {
   const { store } = client;
-  if (!channel.guild_id || store.unread({ channel: channel.id }).mentions > 0) return "called";
+  if (!channel.guild_id || store.unread({ channel: channel.id }).mentions + hitCount(channel.id) > 0) return "called";
   if (channel.thread_metadata) return "threads";
   return isFavorite(store.settings.get(), channel.id) ? "favorites" : "channels";
 }
@@ -34,7 +35,7 @@ export function unreadGroups(): { group: Group; channels: Channel[] }[] {
   const open = held.get();
   const all = listedGuilds()
     .flatMap(listedChannels)
-    .filter((channel) => channel.id === open?.id || needsReading(channel));
+    .filter((channel) => channel.id === open?.id || needsReading(channel) || hitCount(channel.id) > 0);
   const shownIn = (channel: Channel) => (channel.id === open?.id ? open.group : groupOf(channel));
   return groups
     .map((group) => ({ group, channels: all.filter((channel) => shownIn(channel) === group) }))

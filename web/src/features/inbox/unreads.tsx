@@ -1,5 +1,6 @@
 import { memo, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { inboxStrings } from "strings/inbox";
+import { inboxEntryStrings } from "strings/inboxEntry";
 import { railStrings } from "strings/rail";
 import { compareIds } from "../../core/model/ids";
 import { summaryOf } from "../../core/model/summary";
@@ -18,6 +19,7 @@ import { useValue } from "../../ui/value";
 import { excerpt } from "../markdown/excerpt";
 import { namesIn } from "../markdown/names";
 import { useWatch } from "../message-card/use-watch";
+import { hitCount } from "./keyword-hits";
 import { conversationPath, openChannel, showPath } from "./navigation";
 import { PlaceName, RowLink } from "./row";
 import { confirmMarkAllRead, holdRow, markRead, undoMarkRead, undoSteps, unreadGroups } from "./triage";
@@ -92,6 +94,8 @@ const Row = memo(function Row({ channel }: { channel: Channel }) {
   const { store } = client;
   const { id } = channel;
   const { unread, mentions } = useValue(() => store.unread({ channel: id }), [id]);
+  const hits = useValue(() => hitCount(id), [id]);
+  const entry = useStrings(inboxEntryStrings);
   const hasPreview = useValue(() => !isForum(channel) && !store.isAgeGated(channel), [channel]);
   // Each preview is a request, so only the rows in view have one.
   const element = useRef<HTMLLIElement>(null);
@@ -106,6 +110,7 @@ const Row = memo(function Row({ channel }: { channel: Channel }) {
       <RowLink to={conversationPath(channel)}>
         <PlaceName channel={channel} />
         {mentions > 0 && <span className="hidden">, {rail.mentions(mentions)}</span>}
+        {hits > 0 && <small> · {entry.hits(hits)}</small>}
       </RowLink>
       <Badge of={mentions} />
       <IconButton icon="check" label={t.markRead} onClick={() => markRead([id])} />

@@ -5,6 +5,7 @@ import { hostOf } from "../../core/account/home-links";
 import { homeAccount, otherServers } from "../../core/account/remotes";
 import { saveSettings } from "../../core/actions";
 import { formatDateTime, now } from "../../core/i18n/times";
+import { isQuiet } from "../../core/notifications/quiet-hours";
 import { playChime } from "../../core/notifications/sound";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
@@ -47,8 +48,9 @@ function HomeRing({ home }: { home: string }) {
   const t = useStrings(remoteStrings);
   const [isHidden, setHidden] = useState(false);
   useEffect(() => {
-    const isQuiet = client.store.settings.get().status === "dnd" || !client.notifications.preferences.get().sound;
-    const timer = isHidden || isQuiet ? undefined : setInterval(playChime, 1500);
+    const settings = client.store.settings.get();
+    const isSilent = settings.status === "dnd" || isQuiet(settings) || !client.notifications.preferences.get().sound;
+    const timer = isHidden || isSilent ? undefined : setInterval(playChime, 1500);
     return () => clearInterval(timer);
   }, [isHidden]);
   if (isHidden) return null;

@@ -117,6 +117,7 @@ export function NotificationsPage() {
           onChange={(sound) => notifications.setPreferences({ sound })}
         />
       </div>
+      <Slot name="notifications-end" props={{}} />
       {guilds.length > 0 && (
         <section>
           <h2>{t.perGuild}</h2>

@@ -69,6 +69,8 @@ export interface Slots {
   "channel-settings": InChannel;
   /** On the settings page for notifications. */
   notifications: object;
+  /** On the same page, below the settings of this device. */
+  "notifications-end": object;
   /** A line above the messages. */
   strip: object;
   /** At the end of a person's card. */

@@ -1,4 +1,5 @@
 import { type Id, RelationshipType, type VoiceState } from "../../core/model/types";
+import { isQuiet } from "../../core/notifications/quiet-hours";
 import { Cell, Computed } from "../../core/reactive";
 import { client } from "../../core/start";
 import { Table } from "../../core/store/table";
@@ -46,11 +47,15 @@ export function silenceRing(channel: Id): void {
   declined.put(channel, client.store.ringing.peek(channel) ?? []);
 }
 
-/** The channel of a call that rings for the person. None does during Do not disturb, when muted, or with only blocked people in it. */
+/**
+ * The channel of a call that rings for the person. None does during Do not disturb, when muted, or with only people in it who are
+ * blocked or may not break the quiet hours.
+ */
 export function incomingCall(): Id | undefined {
   const { store } = client;
   if (store.settings.get().status === "dnd") return undefined;
-  const isWelcome = ({ user_id }: VoiceState) => store.relationships.get(user_id)?.type !== RelationshipType.blocked;
+  const isWelcome = ({ user_id }: VoiceState) =>
+    store.relationships.get(user_id)?.type !== RelationshipType.blocked && !isQuiet(store.settings.get(), user_id);
   return [...store.ringing.entries()].find(([id, people]) => {
     const isRung = people.includes(myId()) && declined.get(id) !== people;
     const channel = isRung && id !== voiceSession.get()?.channel && store.channels.get(id);

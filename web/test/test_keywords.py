@@ -1,0 +1,37 @@
+"""Keywords and quiet hours, from the settings to the inbox."""
+
+from playwright.sync_api import expect
+from support.inbox import club, inbox_of
+
+# Notes what the page would show, with or without a service worker.
+NOTE = """window.shown = [];
+window.Notification = class { static permission = "granted"; constructor(_, { body }) { shown.push(body) } close() {} };
+ServiceWorkerRegistration.prototype.showNotification = async (_, { body }) => shown.push(body);"""
+
+
+def test_a_keyword_notifies_and_stands_in_the_inbox(server, people):
+    ada, bob, _, channel, say, _ = club(server, people)
+    bob.context.add_init_script(NOTE)
+    page = bob.go("/settings/notifications")
+    page.get_by_label("Word or phrase").fill("Große Säge")
+    page.keyboard.press("Enter")
+    bob.until(lambda: bob.call("GET", "/users/@me/settings").get("notification_keywords"), ["Große Säge"])
+    say("nothing")
+    hit = say("die GROSSE sage")
+    bob.until(lambda: page.evaluate("shown"), ["die GROSSE sage"])
+
+    page.get_by_role("switch", name="Pause notifications every day").check()
+    page.get_by_label("Time zone").select_option("Asia/Tokyo")
+    page.get_by_role("region", name="unsaved").get_by_role("button", name="Save").click()
+    night = {"start": "22:00", "end": "07:00", "time_zone": "Asia/Tokyo", "allowed_user_ids": []}
+    bob.until(lambda: bob.call("GET", "/users/@me/settings").get("quiet_hours"), night)
+
+    page = bob.go("/channels/@me")
+    page.get_by_role("button", name="Inbox, 1 keyword match").click()
+    inbox = inbox_of(page)
+    expect(inbox.get_by_role("listitem")).to_contain_text(["1 keyword match"])
+    inbox.get_by_role("tab", name="Mentions").click()
+    expect(inbox.get_by_role("listitem")).to_contain_text(["die GROSSE sage"])
+    ada.call("DELETE", f"/channels/{channel}/messages/{hit}")
+    expect(inbox.get_by_text("No mentions")).to_be_visible()
+    expect(inbox.get_by_role("tab", name="Mentions")).to_have_text("Mentions")
