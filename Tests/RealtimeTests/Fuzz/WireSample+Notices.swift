@@ -58,7 +58,7 @@ extension WireSample {
         case .alert: [.alert(about: a, in: b, ["a": 1])]
         case .followed: [.followed(followed, by: a)]
         case .announceJoin: [.announceJoin(a)]
-        case .messageMoved: [.messageMoved(to: a, author: b, by: a)]
+        case .messageMoved: [.messageMoved(to: a, author: b, by: c)]
         case .postMoved: [.postMoved(from: a, by: b)]
         case .once: [.once(key: a, .markStarter(b))]
         }

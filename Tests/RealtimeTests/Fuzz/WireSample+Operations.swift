@@ -148,7 +148,7 @@ extension WireSample {
         case .expire: [.expire([a, b])]
         case .showPreviews: [.showPreviews(a, editedAt: time, links: ["l"])]
         case .createPost: [.createPost(a, attachments: files)]
-        case .move: [.move(a, to: b, files: [a], copies: [b])]
+        case .move: [.move(a, to: b, files: [c], copies: [a])]
         case .posts: [.posts([a, b])]
         case .imports: HistoryOperation.allCases.map { .imports($0, a) }
         }

@@ -48,7 +48,7 @@ public enum MessageLimits {
     /// Its author asks the plugin that started its thread to pass it on. No edit sets or clears it.
     static let answerFlag = 1 << 26
     /// A moderator has made it the first message of a post.
-    static let movedFlag = 1 << 25
+    package static let movedFlag = 1 << 25
     /// The flag of a message that notifies nobody.
     public static let silentFlag = 4096
     /// The flags that a sender may set.

@@ -8,7 +8,7 @@ enum ExportFormat {
     /// The settings, storage and timers of its plugins, one JSON object a line.
     static let pluginsFile = "plugins.flux"
     /// The flags that move with a message. A follower's copy becomes a webhook's plain message, with files of its own.
-    static let messageFlags = MessageLimits.senderFlags | MessageLimits.crosspostedFlag
+    static let messageFlags = MessageLimits.senderFlags | MessageLimits.crosspostedFlag | MessageLimits.movedFlag
 
     static let messageKinds = [
         "Default": 0, "RecipientAdd": 1, "RecipientRemove": 2, "Call": 3, "ChannelNameChange": 4,

@@ -122,7 +122,8 @@ final class MessageImport {
     private func readReference() {
         let json = source.json["reference"] ?? .null
         let channel = json["channelId"]?.snowflakeValue ?? message.channelID
-        let implied = [MessageKind.threadCreated: channel, .channelFollowed: MessageID(0)][message.kind]
+        let namesOnlyChannel = [MessageKind.channelFollowed, .messageMoved, .postMoved].contains(message.kind)
+        let implied = message.kind == .threadCreated ? channel : namesOnlyChannel ? MessageID(0) : nil
         guard let target = json["messageId"]?.snowflakeValue ?? implied else {
             if message.kind == .reply { message.kind = .plain }
             return

@@ -45,6 +45,15 @@ def test_all_messages_followed_threads_and_friend_requests(cluster, club, person
     session.socket.close()
 
 
+def test_the_author_hears_of_a_moved_message(cluster, club, device):
+    ada, ben = club.owner, club.member
+    forum = ada.post(f"/guilds/{club.guild}/channels", {"name": "help", "type": 15})["id"]
+    question = ben.send(club.channel, "Why?")["id"]
+    ben.put(PATH, device.subscription)
+    ada.post(f"/channels/{club.channel}/messages/{question}/move", {"parent_id": forum, "name": "Smoke"})
+    assert [(one["channel_id"], one["text"]) for one in pushes(cluster, ben, device)] == [(club.channel, "Moved your message to a forum")]
+
+
 def test_a_held_push_follows_what_has_happened_meanwhile(cluster, club, person, device):
     ada, ben, rude, guild = club.owner, club.member, person(), f"/guilds/{club.guild}"
     direct, of_rude, call = ada.direct(ben), rude.direct(ben), f"<@{ben.id}>"
