@@ -209,9 +209,9 @@ def test_the_list_is_sorted_filtered_and_live(club):
     look(club.ben, "forum-list")
     press(ben, "Sort and view", "Match all tags")
     expect(titles(ben)).to_have_text(["Map"])
-    ben.get_by_label("Show").select_option("Answered")
+    ben.get_by_label("Show").select_option("answered")
     press(ben, "Clear filters")
-    ben.get_by_label("Show").select_option("Unanswered")
+    ben.get_by_label("Show").select_option("unanswered")
     expect(titles(ben)).to_have_count(3)
     call("PUT", f"/channels/{rope}/answer", {"message_id": reply})
     call("DELETE", f"/channels/{bus}")
@@ -268,7 +268,7 @@ def test_a_queue_is_worked_through_by_keyboard(club):
     club.ben.page.evaluate(FILL, [club.forum, 14, club.tags["Gear"]])
     club.ada.page.set_viewport_size({"width": 1280, "height": 800})
     ada = club.ada.go(club.at(club.forum))
-    ada.get_by_label("Show").select_option("Unanswered")
+    ada.get_by_label("Show").select_option("unanswered")
     press(ada, "Gear")
     ada.reload()
     expect(ada.get_by_label("Show")).to_have_value("unanswered")
@@ -313,6 +313,39 @@ def test_a_queue_is_worked_through_by_keyboard(club):
     expect(ada.get_by_role("heading", name="Question 9", level=1)).to_be_visible()
     ada.get_by_role("textbox", name="Message #Question 9").press("Escape")
     expect(card(ada, "Question 9").get_by_role("link")).to_be_focused()
+
+
+def test_the_earlier_answer_is_at_hand(club):
+    call = club.ada.call
+    original = club.post(club.ben, "Stove smokes indoors", "The stove smokes")
+    answer = call("POST", f"/channels/{original}/messages", {"content": "Open the damper"})["id"]
+    club.ben.call("POST", f"/channels/{original}/messages", {"content": "Mine smokes too"})
+    call("PUT", f"/channels/{original}/answer", {"message_id": answer})
+    question = club.post(club.ben, "My stove smokes", "Help")
+    club.ada.until(lambda: call("GET", f"/guilds/{club.guild}/messages/search?content=smokes").get("total_results"), 3)
+    ada, ben = club.ada.go(club.at(club.forum)), club.ben.go(club.at(question))
+    ada.get_by_label("Show").select_option("needs_reply")
+    expect(ada.get_by_role("option", name="Needs a reply (1)")).to_be_attached()
+    card(ada, "My stove smokes").click()
+    expect(ada.locator(".post-help")).to_contain_text("Stove smokes indoors")
+
+    press(ada, "Search messages")
+    ada.get_by_role("searchbox").fill("smokes")
+    ada.keyboard.press("Enter")
+    group = ada.get_by_role("list", name="Results").locator("> li").filter(has_text="Stove smokes indoors")
+    expect(group).to_contain_text(re.compile("Mine smokes too.*The stove smokes.*Open the damper"))
+    group.get_by_role("button", name="Insert link").click()
+    expect(ada.get_by_role("textbox", name="Message")).to_have_value(re.compile(f"/{original}/{answer} $"))
+    look(club.ada, "forum-search-beside")
+    press(ada, "Close search")
+
+    ada.get_by_role("region", name="Thread").get_by_role("textbox", name="Message").press("Alt+Shift+End")
+    expect(ada.get_by_role("dialog")).to_contain_text("Open the damper")
+    ada.keyboard.press("Enter")
+    expect(ben.locator(".post-help")).to_contain_text("Open the damper")
+    expect(ada.get_by_role("option", name="Duplicate (1)")).to_be_attached()
+    expect(titles(ada)).to_have_count(0)
+    look(club.ben, "forum-duplicate")
 
 
 def test_the_search_narrows_a_forum_and_finds_its_replies(club):

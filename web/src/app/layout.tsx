@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 import { appStrings } from "strings/app";
 import { subscribe } from "../core/event-bus";
-import { type Id, isForum } from "../core/model/types";
+import { type Id, isForum, isPost } from "../core/model/types";
 import { firstPaint } from "../core/page/first-paint";
 import { persisted } from "../core/persisted";
 import { type Route, routePath } from "../core/routes";
@@ -52,13 +52,15 @@ export function Layout({ route }: { route: Route }) {
   const hasRoom = useMediaQuery(roomyScreen);
   const isCoarse = useMediaQuery("(any-pointer: coarse)");
   const thread = route.at === "channel" ? route.thread : undefined;
-  // Without room for both, a thread takes its channel's place.
-  const channel = thread && !hasRoom ? thread : route.at === "channel" ? route.channel : undefined;
+  const aside = useValue(() => panel.get(), []);
+  const isInPost = useValue(() => isPost(client.store.channels.get(thread ?? "")), [thread]);
+  // Without room for both, a thread takes its channel's place. So does a post beside a panel, because one searches to answer it.
+  const isInPlace = thread && (!hasRoom || (aside && isInPost));
+  const channel = isInPlace ? thread : route.at === "channel" ? route.channel : undefined;
   const isMember = useValue(() => !guild || Boolean(client.store.guilds.get(guild)), [guild]);
   const isWide = useMediaQuery(wideScreen);
   const isDocked = useValue(() => showMemberList.get(), []);
   const [isOverlaid, setOverlaid] = useState(false);
-  const aside = useValue(() => panel.get(), []);
   const isGated = useValue(() => client.store.isAgeGated(client.store.channels.get(channel ?? "")), [channel]);
   const showsThread = thread && hasRoom && isMember && !aside && !isGated;
   // A call and the inbox need the width, so there the members show only on request.

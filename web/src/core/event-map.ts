@@ -115,6 +115,7 @@ export interface GatewayEvents {
   MESSAGE_REACTION_REMOVE_EMOJI: Logged<{ message_id: Id; emoji: Emoji }>;
   /** One that is `redacted` has no content. */
   MESSAGE_UPDATE: Message & { redacted?: boolean };
+  POST_STATE_UPDATE: OfGuild<{ id: Id; state: NonNullable<Channel["state"]> }>;
   PRESENCE_UPDATE: WirePresence;
   READ_RECEIPT: OfChannel<Receipt>;
   READ_RECEIPTS_UPDATE: { channel_id: Id };
@@ -179,6 +180,8 @@ export interface ClientEvents {
   GUILD_LEAVING: Id;
   /** A message in an open channel. */
   JUMP_PRESSED: OfChannel<{ id: Id }>;
+  /** For the field of this channel. */
+  LINK_INSERTED: OfChannel<{ link: string }>;
   LOGGED_OUT: undefined;
   /** A user. */
   MENTION_PRESSED: Id;

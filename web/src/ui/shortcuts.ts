@@ -15,6 +15,7 @@ export const shortcuts = {
   readGuild: "Shift+Escape",
   post: "Alt+PageUp Alt+PageDown",
   closePost: "Alt+End",
+  closeDuplicate: "Alt+Shift+End",
   move: "Alt+ArrowUp Alt+ArrowDown",
   list: "ArrowUp ArrowDown",
   mute: "Ctrl+Shift+M",

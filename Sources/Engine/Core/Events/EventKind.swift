@@ -236,6 +236,9 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case guildMembersRefresh = 136
     /// `{channel_id, content, title}`: the own draft in a channel. Both texts are empty if it is gone.
     case userDraftUpdate = 137
+    /// `{id, guild_id, parent_id, state}`: a message or its deletion has changed a post's state. Other changes come in
+    /// THREAD_UPDATE.
+    case postStateUpdate = 138
     /// `{channel_id, guild_id, rolled_back_to}`: the events after that seq were never stored (protocol 10.5).
     case channelRollback = 120
     /// `{channel_id}`: fetch the read receipts again (protocol 10.3).
@@ -429,6 +432,7 @@ extension EventKind {
         case .voiceChannelEffectSend: Traits("VOICE_CHANNEL_EFFECT_SEND", bots: .with(.guildVoiceStates))
         case .channelHistoryUpdate: Traits("CHANNEL_HISTORY_UPDATE", bots: .never)
         case .guildSafetyUpdate: Traits("GUILD_SAFETY_UPDATE", bots: .never)
+        case .postStateUpdate: Traits("POST_STATE_UPDATE", bots: .never)
         case .guildUndoUpdate: Traits("GUILD_UNDO_UPDATE", bots: .never)
         case .guildDeletedItemsUpdate: Traits("GUILD_DELETED_ITEMS_UPDATE", bots: .never)
         case .guildSuspensionsUpdate: Traits("GUILD_SUSPENSIONS_UPDATE", bots: .never)

@@ -72,6 +72,9 @@ extension Channel {
         }
         details.post = PostDetails(answerID: reader.snowflake("answer_id").value)
         details.post?.read(&reader)
+        // Discord does not say why a post was archived, and years of old questions are no queue.
+        let isClosed = (reader.bool("closed").value ?? true) && details.isArchived
+        details.post?.isClosed = isClosed
         thread = details
     }
 }

@@ -59,6 +59,9 @@ extension Channel {
         if let post = thread.post {
             writer.field("applied_tags", post.tags)
             writer.field("answer_id", post.answerID)
+            writer.field("duplicate_of", post.duplicateOf)
+            writer.field("closed", post.isClosed)
+            writer.field("state", post.state.name)
         }
         writer.key("thread_metadata")
         writer.beginObject()

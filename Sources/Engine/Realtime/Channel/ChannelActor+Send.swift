@@ -278,6 +278,7 @@ extension ChannelActor {
                 mediaBase: services.settings.mediaBase)
             return json.bytes
         }
+        home?.wrote(message, by: author.user)
     }
 
     /// One use of a limit, for the edge.

@@ -42,6 +42,8 @@ final class GuildHome: Conversation, @unchecked Sendable {
     /// Until then inherited watchers look absent only because their relays have yet to register.
     private var keepsWatchersUntil: UInt64 = 0
     var threadUses = ThreadUses()
+    /// The posts for which `rereadLastWriter` is at work.
+    var rereadPosts: Set<ChannelID> = []
     /// The highest id of its messages. New ones are above it, because mentions count by comparing ids across the guild's channels.
     var newestMessageID: MessageID?
     /// Whether a step of `cleanUp` is scheduled or being committed.
@@ -158,6 +160,10 @@ final class GuildHome: Conversation, @unchecked Sendable {
             storedAsLoaded(thread.id)
             // `MentionCache` lacks an unloaded thread's imported mentions.
             state?.mentionChanges.version += 1
+        }
+        // Nobody follows who writes in a thread that is no post.
+        for case .subject(let move as MovedThread) in plan.changes where move.old.post == nil {
+            rereadLastWriter(of: move.new.id)
         }
         unloadThreads()
         cleanUp()

@@ -53,6 +53,7 @@ extension ChannelActor {
             $0.thread?.messageCount += added
             if countsAsSent { $0.thread?.totalSent += added }
         }
+        home?.rereadLastWriter(of: channelID)
         guard let counted = conversation.channel(channelID) else { return }
         try await loop.commit(.statements([.setThreadCounts(counted)]), slot: slot, epoch: state.epoch).get()
     }

@@ -145,7 +145,9 @@ extension GuildState {
                 skipped.append(channel.id)
                 continue
             }
-            channel.post = isPost ? PostDetails(tags: channel.post?.tags ?? []) : nil
+            channel.post = isPost ? channel.post ?? PostDetails() : nil
+            channel.post?.isPinned = false
+            channel.post?.answerID = nil
             let isFull =
                 isPost ? counts.activePosts >= GuildLimits.activePosts : counts.active >= GuildLimits.activeThreads
             if isFull { channel.thread?.isArchived = true }

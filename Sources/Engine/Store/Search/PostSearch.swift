@@ -20,6 +20,8 @@ package struct PostQuery: Sendable {
     package var needsAllTags = false
     package var isArchived: Bool?
     package var isAnswered: Bool?
+    /// Any of these. Empty for all.
+    package var states: [PostState] = []
     package var following: (user: UserID, isFollowed: Bool)?
     /// All bounds are exclusive.
     package var after: ChannelID?
@@ -46,6 +48,8 @@ package struct PostSearch: Sendable {
 
     /// Where counting stops. No offset reaches further.
     private static let countLimit = 10_000
+    /// Where the count of a state stops.
+    private static let stateCountLimit = 1_000
     private static let similarLimit = 5
     /// Of the posts that share a word with a title, this many are compared with it.
     private static let candidatesPerWord = 300
@@ -70,6 +74,7 @@ package struct PostSearch: Sendable {
         let newest =
             Self.order(of: query, hasWords: terms != nil) == .activity
             ? try await database.run(Statement(Self.newestQuery, [.id(query.guild), .id(query.forum)])).first : nil
+        let outdated = query.states.contains(where: \.isOpen) ? try await outdatedPosts(of: query) : []
         let tags: SQLValue = query.tags.isEmpty ? .null : .ids(query.tags)
         let statement = Statement(
             Self.listing(query, hasWords: terms != nil),
@@ -80,13 +85,29 @@ package struct PostSearch: Sendable {
                 query.isAnswered.map(SQLValue.bool) ?? .null, .id(query.after), .id(query.before),
                 .timestamp(query.archivedBefore), .int(query.offset), .int(query.limit + 1), .text(terms),
                 .id(query.following?.user), .id(query.activeBefore), .ids(try newest?.ids(0) ?? []),
-                .ids(try newest?.ids(1) ?? []),
+                .ids(try newest?.ids(1) ?? []), .ids(outdated),
+                .ids(query.states.map { Snowflake(UInt64($0.rawValue)) }),
             ])
         guard let row = try await database.transaction([Statement(MessageSearch.settings), statement])[1].first else {
             return Hits()
         }
         let ids = try row.ids(1)
         return Hits(page: Array(ids.prefix(query.limit)), total: try row.integer(0), hasMore: ids.count > query.limit)
+    }
+
+    /// How many posts of the query's forum have each state, up to `stateCountLimit`.
+    package func counts(_ query: PostQuery) async throws(StoreError) -> [PostState: Int] {
+        let outdated = try await outdatedPosts(of: query)
+        let statement = Statement(Self.countsQuery, [.id(query.forum), .ids(outdated)])
+        let row = try await database.transaction([Statement(MessageSearch.settings), statement])[1].first
+        var counts: [PostState: Int] = [:]
+        for state in PostState.allCases { counts[state] = try row?.integer(.position(state.rawValue)) }
+        return counts
+    }
+
+    /// The open posts whose row has the other open state, because messages do not write to it. All of them are loaded.
+    private func outdatedPosts(of query: PostQuery) async throws(StoreError) -> [ChannelID] {
+        try await database.run(Statement(Self.outdatedQuery, [.id(query.guild), .id(query.forum)])).first?.ids(0) ?? []
     }
 
     /// The posts whose titles share two keywords with this one, or half of them. Rare words count most.
@@ -129,6 +150,33 @@ package struct PostSearch: Sendable {
             ORDER BY id DESC LIMIT 1) m
         """, [.int8, .int8])
 
+    private static let state = "post_state(duplicate_of, answer_id, is_closed, archived_at, awaits_author)"
+
+    private static let outdatedQuery = PreparedQuery(
+        "postSearch.outdated",
+        """
+        SELECT ARRAY(
+            SELECT c.id FROM (\(loaded)) c CROSS JOIN LATERAL (
+                SELECT awaits_author FROM posts WHERE id = c.id AND \(state) <= 1 OFFSET 0) p
+            WHERE (p.awaits_author IS TRUE) <> awaits_author(c.id, (SELECT owner_id FROM channels WHERE id = c.id), \(Int64.max)))
+        """, [.int8, .int8])
+
+    /// Whether a post's state meets a condition. The two open states are 0 and 1.
+    private static func hasState(_ condition: String, outdated: String) -> String {
+        "(\(state) \(condition) AND id <> ALL (\(outdated)) OR id = ANY (\(outdated)) AND 1 - \(state) \(condition))"
+    }
+
+    private static let countsQuery = PreparedQuery(
+        "postSearch.counts",
+        "SELECT "
+            + PostState.allCases.map { wanted in
+                """
+                (SELECT count(*) FROM (
+                    SELECT FROM posts WHERE forum_id = $1 AND \(hasState("= \(wanted.rawValue)", outdated: "$2"))
+                    LIMIT \(stateCountLimit)) counted)
+                """
+            }.joined(separator: ", "), [.int8, .int8Array])
+
     private static func order(of query: PostQuery, hasWords: Bool) -> PostQuery.Order {
         query.order == .relevance && !hasWords ? .activity : query.order
     }
@@ -160,6 +208,7 @@ package struct PostSearch: Sendable {
                     AND CASE $5 WHEN true THEN p.archived_at IS NOT NULL WHEN false THEN p.archived_at IS NULL ELSE true END
                     AND CASE $6 WHEN true THEN p.answer_id IS NOT NULL WHEN false THEN p.answer_id IS NULL ELSE true END
                     AND ($7 IS NULL OR p.id > $7) AND ($8 IS NULL OR p.id < $8) AND ($9 IS NULL OR p.archived_at < $9)
+                    AND (cardinality($18) = 0 OR \(hasState("= ANY ($18)", outdated: "$17")))
                     AND ($14 IS NULL OR p.last_message_id < $14) \(following ?? ""))
             SELECT (SELECT count(*) FROM (SELECT FROM hits LIMIT \(countLimit)) counted), ARRAY(
                 SELECT id FROM (
@@ -172,7 +221,7 @@ package struct PostSearch: Sendable {
             """,
             [
                 .int8, .int8, .int8Array, .int8Array, .bool, .bool, .int8, .int8, .timestamptz, .int4, .int4, .text,
-                .int8, .int8, .int8Array, .int8Array,
+                .int8, .int8, .int8Array, .int8Array, .int8Array, .int8Array,
             ],
             repeatable: true)
     }

@@ -107,6 +107,7 @@ struct GuildLayout {
             if channel.kind == .publicThread, parent?.isForum == true {
                 var post = channel.post ?? PostDetails()
                 if channel.thread?.isArchived == true { post.isPinned = false }
+                if channel.post == nil { post.isClosed = channel.thread?.isArchived == true }
                 channels[channel.id]?.post = post
             } else if channel.kind.isThread {
                 channels[channel.id]?.post = nil

@@ -539,6 +539,9 @@ class Scene:
             self.owner.post(f"/channels/{member.dm}/messages/{Names(self, DM, member).own_message}/ack", {})
         self.owner.post(f"{self.path}/bulk-ban", {"user_ids": [person.id for person in self.crowd]})
         self.members[KEEPER].lazy.wait("GUILD_MEMBERS_REFRESH")
+        question = self.owner.post(f"/channels/{self.channels[FORUM]}/threads", {
+            "name": "Question", "message": {"content": "Who knows?"}})["id"]
+        self.members[KEEPER].send(question, "I do")
         looking, hidden = self.members[KEEPER].watching
         for channel in (self.channels[place] for place in (TEXT, THREAD)):
             self.owner.delete(f"/channels/{channel}/messages/{self.owner.send(channel, '@everyone')['id']}")

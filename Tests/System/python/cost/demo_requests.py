@@ -25,6 +25,7 @@ CHOICES = {
     "GET */members[/-]search": {"query": "query=zoe"},
     "GET */bans/search": {"query": "query=scam"},
     "GET */threads/search": {"channel": "{forum}", "query": "name=plywood"},
+    "GET */threads/counts": {"channel": "{forum}"},
     "GET */threads/similar": {"channel": "{forum}", "query": "name=How to glue plywood"},
     "GET */gifs": {"query": "q=swatch"},
     "GET */sponsored": {"query": "user_ids={user}"},

@@ -15,6 +15,7 @@ route("POST /channels/{channel}/messages/{message}/move",
       cost=lambda w: Valid({"parent_id": w.forum, "name": "Post", "applied_tags": []}, path={"message": w.member.send(w.channel, "Why?")["id"]}),
       driver=Op(2, "message", body=lambda d: {"parent_id": d.one(*d.ids("forum")), "name": d.name}, ends=True))
 route("GET /channels/{channel}/threads/search", access=Try(FORUM, HISTORY), cost=NO_BODY, driver=Read("forum", "?query=p&content=hello"))
+route("GET /channels/{channel}/threads/counts", access=Try(FORUM, HISTORY), cost=NO_BODY, driver=Read("forum"))
 route("GET /channels/{channel}/threads/similar", access=Try(FORUM, HISTORY, query="name=old"), cost=NO_BODY, driver=Read("forum", "?name=n"))
 route("GET /channels/{channel}/threads/archived/public", access=[Try(FORUM, HISTORY), Try(TEXT, HISTORY)], cost=NO_BODY, driver=Read("text forum"))
 route("POST /channels/{channel}/threads",

@@ -195,6 +195,53 @@ def test_the_answer_and_the_lock(help_):
     assert member.refusal("PATCH", path, {"applied_tags": []}) == (403, 50013)
 
 
+def test_a_state_follows_the_last_writer(help_):
+    owner, member = help_.owner, help_.member
+    question = post(member, help_.forum)
+    gateway, _ = listen(member, help_.guild)
+    path = f"/channels/{question}"
+
+    def becomes(state):
+        gateway.expect("POST_STATE_UPDATE", id=question, state=state)
+        assert member.get(path)["state"] == state
+        assert listed(member, help_.forum, f"state={state}") == [question]
+        assert {name: count for name, count in member.get(f"{help_.threads}/counts").items() if count} == {state: 1}
+
+    hook = owner.post(f"/channels/{help_.forum}/webhooks", {"name": "Greeter"})
+    owner.post(f"/webhooks/{hook['id']}/{hook['token']}?thread_id={question}&wait=true", {"content": "Welcome"})
+    assert listed(member, help_.forum, "state=needs_reply") == [question] and member.get(path)["state"] == "needs_reply"
+    owner.send(question, "Which version?")
+    becomes("waiting")
+    bump = member.send(question, "bump")["id"]
+    becomes("needs_reply")
+    member.delete(f"{path}/messages/{bump}")
+    becomes("waiting")
+
+    assert owner.patch(path, {"archived": True, "closed": False})["state"] == "waiting"
+    assert listed(member, help_.forum, "state=needs_reply,waiting") == [question]
+    assert owner.patch(path, {"archived": True})["state"] == "closed"
+    assert listed(member, help_.forum, "state=needs_reply,waiting") == []
+    member.send(question, "It is still broken")
+    becomes("needs_reply")
+    assert "state" in refused_fields(member, "GET", f"{help_.threads}/search?state=open")
+
+
+def test_a_duplicate_names_a_post_that_its_closer_may_read(help_):
+    owner, member = help_.owner, help_.member
+    hidden = make_forum(owner, help_.guild, permission_overwrites=[{"id": help_.guild, "type": 0, "deny": str(1 << 10)}])["id"]
+    original, question = post(owner, hidden), post(member, help_.forum)
+    path = f"/channels/{question}"
+    owner.patch(f"/channels/{original}", {"archived": True})
+    for wrong in original, question, help_.forum:
+        assert "duplicate_of" in refused_fields(member, "PATCH", path, {"duplicate_of": wrong})
+    assert owner.patch(path, {"archived": True, "duplicate_of": original})["state"] == "duplicate"
+    assert "duplicate_of" in refused_fields(owner, "PATCH", f"/channels/{original}", {"duplicate_of": question})
+    member.send(question, "Thanks")
+    assert listed(member, help_.forum, "state=duplicate") == [question]
+    assert owner.patch(path, {"parent_id": make_forum(owner, help_.guild)["id"]})["duplicate_of"] == original
+    assert member.patch(path, {"duplicate_of": None})["state"] == "needs_reply"
+
+
 def test_an_archived_post_is_loaded_for_its_use(help_, cluster):
     owner, member = help_.owner, help_.member
     read, reopened, left = (post(member, help_.forum, text=f"<@{member.id}> walrus") for _ in range(3))
@@ -323,15 +370,20 @@ def test_import_from_discord_and_export(own_cluster, tmp_path):
     new = post(owner, forum, applied_tags=[tags[2]["id"]])
     owner.patch(f"/channels/{new}", {"flags": PINNED, "locked": True})
     owner.put(f"/channels/{new}/answer", {"message_id": owner.send(new, "Restart")["id"]})
+    assert [one["state"] for one in page["threads"]] == ["closed"] * 2
+    owner.patch(f"/channels/{ids(page)[0]}", {"duplicate_of": new})
+    owner.send(ids(page)[1], "Still?")
+    owner.patch(f"/channels/{ids(page)[1]}", {"archived": True, "closed": False})
     flux(here, "export", "guild", guild, "--out", tmp_path / "new")
     bring(there, tmp_path / "new", heir)
 
     def shown(person):
-        keys = "id", "name", "applied_tags", "flags", "answer_id", "message_count", "last_message_id", "thread_metadata"
+        keys = "id", "name", "applied_tags", "flags", "answer_id", "state", "duplicate_of", "message_count", "last_message_id", "thread_metadata"
         posts = person.get(f"/channels/{forum}/threads/search")["threads"]
         return person.get(f"/channels/{forum}"), [[one[key] for key in keys] for one in posts]
 
     assert shown(heir) == shown(owner)
+    assert heir.get(f"/channels/{forum}/threads/counts") == {"needs_reply": 0, "waiting": 1, "answered": 1, "duplicate": 1, "closed": 0}
 
 
 @pytest.mark.long

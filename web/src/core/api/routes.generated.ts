@@ -127,7 +127,7 @@ export interface Routes {
   "GET /channels/last-messages": { query: { channel_id?: Snowflake[] }; response: Message[] };
   "DELETE /channels/{}": { response: Channel };
   "GET /channels/{}": { response: Channel };
-  "PATCH /channels/{}": { body: (ChannelOptions) & ({ name?: string | null; type?: number; archived?: boolean; locked?: boolean; invitable?: boolean; auto_archive_duration?: number; icon?: ImageData; owner?: Snowflake; applied_tags?: Snowflake[] }); response: Channel };
+  "PATCH /channels/{}": { body: (ChannelOptions) & ({ name?: string | null; type?: number; archived?: boolean; locked?: boolean; invitable?: boolean; auto_archive_duration?: number; icon?: ImageData; owner?: Snowflake; applied_tags?: Snowflake[]; closed?: boolean; duplicate_of?: Snowflake | null }); response: Channel };
   "DELETE /channels/{}/answer": { response: Channel };
   "PUT /channels/{}/answer": { body: { message_id: Snowflake }; response: Channel };
   "GET /channels/{}/application-command-index": { response: CommandIndex };
@@ -187,7 +187,8 @@ export interface Routes {
   "GET /channels/{}/threads/active": { response: ThreadList };
   "GET /channels/{}/threads/archived/private": { query: { before?: string; limit?: number }; response: ThreadList };
   "GET /channels/{}/threads/archived/public": { query: { before?: string; limit?: number }; response: ThreadList };
-  "GET /channels/{}/threads/search": { query: { name?: string; tag?: Snowflake[]; tag_setting?: "match_some" | "match_all"; archived?: boolean; answered?: boolean; following?: boolean; sort_by?: "last_message_time" | "creation_time" | "archive_time" | "relevance"; sort_order?: "desc" | "asc"; min_id?: Snowflake; max_id?: Snowflake; before?: Snowflake; limit?: number; offset?: number }; response: PostList };
+  "GET /channels/{}/threads/counts": { response: PostCounts };
+  "GET /channels/{}/threads/search": { query: { name?: string; tag?: Snowflake[]; tag_setting?: "match_some" | "match_all"; archived?: boolean; answered?: boolean; state?: Array<"needs_reply" | "waiting" | "answered" | "duplicate" | "closed">; following?: boolean; sort_by?: "last_message_time" | "creation_time" | "archive_time" | "relevance"; sort_order?: "desc" | "asc"; min_id?: Snowflake; max_id?: Snowflake; before?: Snowflake; limit?: number; offset?: number }; response: PostList };
   "GET /channels/{}/threads/similar": { query: { name?: string }; response: PostList };
   "POST /channels/{}/typing": { response: undefined };
   "POST /channels/{}/uploads": { response: ResumableUpload };
@@ -508,7 +509,7 @@ export type AuditEntry = { id: Snowflake; action_type: number; user_id: Snowflak
 export type Ban = { reason: string | null; expires_at?: string; user: User };
 export type Bridge = { enabled: boolean; error: string | null; channels: Array<{ id: Snowflake; error: string | null; interrupted: boolean; lag_seconds: number; skipped_at: string | null }>; available_channel_ids: Snowflake[] };
 export type CallRecipients = { recipients?: Snowflake[] | null };
-export type ChannelSchema = (ChannelOptions) & ({ id: Snowflake; type: number; guild_id?: Snowflake; name?: string | null; flags: number; last_message_id?: Snowflake | null; last_pin_timestamp?: string | null; last_seq?: number; epoch?: number; recipients?: User[]; owner_id?: Snowflake | null; icon?: ImageHash; publication?: { published_at: string; include_past: boolean; invite_code: string | null } | null; retention?: Retention; thread_metadata?: ThreadMetadata; message_count?: number; member_count?: number; total_message_sent?: number; member?: ThreadMember; applied_tags?: Snowflake[]; answer_id?: Snowflake | null; is_message_request?: boolean; is_message_request_timestamp?: string | null });
+export type ChannelSchema = (ChannelOptions) & ({ id: Snowflake; type: number; guild_id?: Snowflake; name?: string | null; flags: number; last_message_id?: Snowflake | null; last_pin_timestamp?: string | null; last_seq?: number; epoch?: number; recipients?: User[]; owner_id?: Snowflake | null; icon?: ImageHash; publication?: { published_at: string; include_past: boolean; invite_code: string | null } | null; retention?: Retention; thread_metadata?: ThreadMetadata; message_count?: number; member_count?: number; total_message_sent?: number; member?: ThreadMember; applied_tags?: Snowflake[]; answer_id?: Snowflake | null; duplicate_of?: Snowflake | null; closed?: boolean; state?: "needs_reply" | "waiting" | "answered" | "duplicate" | "closed"; is_message_request?: boolean; is_message_request_timestamp?: string | null });
 export type ChannelOptions = { position?: number; parent_id?: Snowflake | null; topic?: string | null; nsfw?: boolean; rate_limit_per_user?: number; bitrate?: number; user_limit?: number; default_auto_archive_duration?: number; default_thread_rate_limit_per_user?: number; permission_overwrites?: Overwrite[]; available_tags?: ForumTag[]; default_reaction_emoji?: ForumEmoji | null; default_sort_order?: number | null; default_forum_layout?: number; default_tag_setting?: "match_some" | "match_all"; flags?: number };
 export type Command = (NewCommand) & ({ id: Snowflake; application_id: Snowflake; guild_id?: Snowflake; version: Snowflake });
 export type CommandChoice = { name: string; name_localizations?: Translations; value: string | number };
@@ -588,6 +589,7 @@ export type PluginLogEntry = { id: Snowflake; time: string; level: "info" | "err
 export type PluginPreview = { plugin: (Plugin) & (PluginGrant); files: Record<string, string>; current: ServerPlugin | null; added: PluginGrant; downgrade: boolean };
 export type Poll = { question: { text: string }; answers: PollAnswer[]; expiry: string | null; allow_multiselect: boolean; layout_type: number; results?: { is_finalized: boolean; answer_counts: Array<{ id: number; count: number; me_voted: boolean }> } };
 export type PollAnswer = { answer_id?: number; poll_media: { text: string; emoji?: Emoji } };
+export type PostCounts = { needs_reply: number; waiting: number; answered: number; duplicate: number; closed: number };
 export type PostList = (ThreadList) & ({ first_messages: Message[]; total_results: number; doing_deep_historical_index?: boolean });
 export type Profile = { user: User; user_profile: { bio: string; accent_color: number | null; pronouns: string; banner: ImageHash }; mutual_guilds?: Array<{ id: Snowflake; nick: string | null }>; mutual_friends?: User[]; mutual_friends_count?: number; guild_member?: Member; guild_member_profile?: { guild_id: Snowflake; bio: string; banner: ImageHash } };
 export type RateLimited = { message: string; retry_after: number; global: boolean };

@@ -151,6 +151,9 @@ const reducers: { [Name in keyof GatewayEvents]?: (store: MemoryStore, d: Gatewa
     // The event does not say whether the person has joined. An archived thread is fetched when it is shown.
     if (!d.thread_metadata?.archived || "member" in d || store.channels.peek(d.id)) putThread(store, d);
   },
+  POST_STATE_UPDATE(store, { id, state }) {
+    store.channels.update(id, (post) => ({ ...post, state }));
+  },
   THREAD_DELETE(store, d) {
     dropChannel(store, d.id);
   },
@@ -377,8 +380,7 @@ export function putThread(store: MemoryStore, thread: Channel): void {
   if (known && known.parent_id !== whole.parent_id) {
     unlistThread(store, known.id);
     if (!isPost(thread)) {
-      delete whole.applied_tags;
-      delete whole.answer_id;
+      for (const key of ["applied_tags", "answer_id", "duplicate_of", "closed", "state"] as const) delete whole[key];
     }
   }
   putChannel(store, whole);

@@ -73,7 +73,7 @@ async function watching<T>(request: () => Promise<T>, take: (response: T, isOutd
     GUILD_ROLE_DELETE: (d) => named.add(d.role_id),
     THREAD_LIST_SYNC: (d) => named.add(d.guild_id),
     // The store ignores these for a missing row.
-    ...onEach(["THREAD_UPDATE", "THREAD_MEMBERS_UPDATE"], ({ d }) => named.add(d.id)),
+    ...onEach(["THREAD_UPDATE", "THREAD_MEMBERS_UPDATE", "POST_STATE_UPDATE"], ({ d }) => named.add(d.id)),
     ...onEach(["CHANNEL_RECIPIENT_ADD", "CHANNEL_RECIPIENT_REMOVE"], ({ d }) => named.add(d.channel_id)),
   });
   try {

@@ -134,23 +134,22 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
       if (pasted) box.current?.paste(pasted);
     },
   });
-  useEffect(
-    () =>
-      subscribe({
-        PICKER_PRESSED: (tab: string) =>
-          isActiveChannel(channel) && setPickerTab((now) => (now === tab ? undefined : tab)),
-        MENTION_PRESSED: (user: Id) => {
-          if (!isActiveChannel(channel)) return;
-          box.current?.focus();
-          const gap = /\S$/.test(client.drafts.get(channel).content) ? " " : "";
-          box.current?.insert(`${gap}<@${user}> `);
-        },
-        COMMAND_PRESSED: (name: string) => {
-          if (isActiveChannel(channel) && !text.get().startsWith(name)) box.current?.insert(`${name} `, 0);
-        },
-      }),
-    [channel, text],
-  );
+  useEffect(() => {
+    const insertWord = (word: string) => {
+      box.current?.focus();
+      const gap = /\S$/.test(client.drafts.get(channel).content) ? " " : "";
+      box.current?.insert(`${gap}${word} `);
+    };
+    return subscribe({
+      PICKER_PRESSED: (tab: string) =>
+        isActiveChannel(channel) && setPickerTab((now) => (now === tab ? undefined : tab)),
+      MENTION_PRESSED: (user: Id) => isActiveChannel(channel) && insertWord(`<@${user}>`),
+      LINK_INSERTED: ({ channel_id, link }) => channel_id === channel && insertWord(link),
+      COMMAND_PRESSED: (name: string) => {
+        if (isActiveChannel(channel) && !text.get().startsWith(name)) box.current?.insert(`${name} `, 0);
+      },
+    });
+  }, [channel, text]);
 
   /** Worked out again when sending: the names of emoji may have come since the last drawing. */
   const outgoing = () => {

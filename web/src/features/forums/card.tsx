@@ -27,7 +27,8 @@ import { authorName, isBlocked } from "../messages/author";
 import { keyOf, nameOf } from "../messages/reactions";
 import { threadPath } from "../threads/actions";
 import { postPermissions } from "./requests";
-import { AnsweredLabel, AppliedTags } from "./tags";
+import { StateLabel } from "./state";
+import { AppliedTags } from "./tags";
 import type { Visit } from "./visit";
 
 const repliesIcon = "M3.5 4.5h13v9H9l-3.5 3v-3h-2z";
@@ -88,7 +89,7 @@ export const PostCard = memo(function PostCard({ id, visit, isGallery, isOpen }:
             <Icon name="lock" />
           </span>
         )}
-        {post.answer_id && <AnsweredLabel />}
+        <StateLabel post={post} />
         <AppliedTags post={post} />
       </div>
       {/* A moved thread never had a first message. The server renames a post when that is deleted. */}

@@ -33,11 +33,28 @@ test("pinned posts come first, and the list ends where the loaded pages do", () 
   );
 });
 
-test("the query asks about answers only when the filter does", () => {
-  const answered = (status: Filter["status"]) => queryOf({ ...everything, status }).answered;
+test("a closed post and a duplicate are not unanswered, and a change shows before the server's state does", () => {
+  const posts = [
+    post("1", { state: "needs_reply" }),
+    post("2", { state: "waiting" }),
+    post("3", { state: "waiting", closed: true }),
+    post("4", { state: "closed", closed: true, duplicate_of: "1" }),
+  ];
+  const passing = (status: Filter["status"]) =>
+    posts.filter((one) => matches(one, { ...everything, status })).map(({ id }) => id);
+  assert.deepEqual((["unanswered", "waiting", "closed", "duplicate"] as const).map(passing), [
+    ["1", "2"],
+    ["2"],
+    ["3"],
+    ["4"],
+  ]);
+});
+
+test("the query asks about states only when the filter does", () => {
+  const state = (status: Filter["status"]) => queryOf({ ...everything, status }).state;
   assert.deepEqual(
-    [answered("all"), answered("following"), answered("answered"), answered("unanswered")],
-    [undefined, undefined, true, false],
+    [state("all"), state("following"), state("answered"), state("unanswered")],
+    [undefined, undefined, "answered", "needs_reply,waiting"],
   );
 });
 

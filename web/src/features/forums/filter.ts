@@ -2,7 +2,36 @@ import { isPinned, SortOrder } from "../../core/model/forum";
 import { compareIds, isAfter } from "../../core/model/ids";
 import type { Channel, Id } from "../../core/model/types";
 
-export const statuses = ["all", "unanswered", "answered", "following"] as const;
+type PostState = NonNullable<Channel["state"]>;
+
+/** The choices of the filter. `unanswered` stands for both open states. */
+export const statuses = [
+  "all",
+  "unanswered",
+  "needs_reply",
+  "waiting",
+  "answered",
+  "duplicate",
+  "closed",
+  "following",
+] as const;
+
+/** A post's state, as the server decides it. It is read from the other fields, so that a change shows before its event has come. */
+export function stateOf({ duplicate_of, answer_id, closed, state }: Channel): PostState {
+  if (duplicate_of) return "duplicate";
+  if (answer_id) return "answered";
+  if (closed) return "closed";
+  return state === "waiting" ? state : "needs_reply";
+}
+
+/** Whether a post's state follows from who wrote last. */
+export const isOpen = (post: Channel): boolean => ["needs_reply", "waiting"].includes(stateOf(post));
+
+/** The states that pass a choice, or undefined if all do. */
+export function statesOf(status: Filter["status"]): readonly PostState[] | undefined {
+  if (status === "all" || status === "following") return undefined;
+  return status === "unanswered" ? ["needs_reply", "waiting"] : [status];
+}
 
 /** Which posts of a forum are wanted, and in which order. */
 export interface Filter {
@@ -45,7 +74,7 @@ export function queryOf({ text, tags, matchAll, status, byCreation }: Filter) {
     name: text || undefined,
     tag: tags.join(",") || undefined,
     tag_setting: matchAll ? "match_all" : "match_some",
-    answered: status === "answered" || (status === "unanswered" ? false : undefined),
+    state: statesOf(status)?.join(),
     following: status === "following" || undefined,
     sort_by: text ? "relevance" : byCreation ? "creation_time" : "last_message_time",
   };
@@ -56,7 +85,7 @@ export function matches(post: Channel, { tags, matchAll, status }: Filter): bool
   const has = (tag: Id) => post.applied_tags?.includes(tag);
   if (tags.length > 0 && !(matchAll ? tags.every(has) : tags.some(has))) return false;
   if (status === "following") return post.member !== undefined;
-  return status === "all" || Boolean(post.answer_id) === (status === "answered");
+  return statesOf(status)?.includes(stateOf(post)) ?? true;
 }
 
 /**

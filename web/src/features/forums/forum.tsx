@@ -32,7 +32,7 @@ export function Forum({ forum }: { forum: Channel }) {
   useEffect(() => list.open(), [list]);
   useEffect(() => {
     visit.enter();
-    return () => visit.leave(channelRoute()?.channel);
+    return () => visit.leave(channelRoute()?.thread ?? channelRoute()?.channel);
   }, [visit]);
   useEffect(
     () =>

@@ -1,17 +1,19 @@
-import { forumStrings } from "strings/forum";
+import { createElement } from "react";
 import { subscribe } from "../../core/event-bus";
-import { getStrings } from "../../core/i18n/strings";
-import { isPinned, pinnedFlag } from "../../core/model/forum";
 import { type Channel, type Id, isForum, isPost } from "../../core/model/types";
 import { channelPath, parseRoute } from "../../core/routes";
 import { client } from "../../core/start";
+import { lazy } from "../../ui/boundary";
+import { openDialog } from "../../ui/dialog-host";
 import { roomyScreen } from "../../ui/media";
 import { currentPath, goBack, navigate } from "../../ui/router";
 import { isForPage, isShortcut } from "../../ui/shortcuts";
-import { toast } from "../../ui/toast";
 import { threadPath } from "../threads/actions";
-import { changePost, postPermissions } from "./requests";
+import { closePost } from "./closing";
+import { postPermissions } from "./requests";
 import { Visit } from "./visit";
+
+const DuplicateDialog = lazy(async () => (await import("./duplicate")).DuplicateDialog);
 
 /** The next page is loaded when so few posts are left. */
 const reserve = 5;
@@ -46,17 +48,20 @@ function step({ forum, post }: Place, from: Id | undefined, by: -1 | 1): void {
   navigate(threadPath(next), post !== undefined);
 }
 
-/** Its row does not change and the next post opens, so a toast says what has happened. */
-async function close(post: Channel): Promise<void> {
-  if (post.thread_metadata?.archived || !(await changePost(post, { archived: true }))) return;
-  const t = getStrings(forumStrings);
-  // Closing also unpins.
-  const reopen = () => changePost(post, { archived: false, ...(isPinned(post) && { flags: pinnedFlag }) });
-  toast(t.closed(post.name ?? ""), { label: t.undo, run: reopen });
+/** Opens the post after this one, where there is a list. */
+export function goOn(from: Id): void {
+  const place = currentPlace();
+  if (place) step(place, from, 1);
+}
+
+/** Asks for the original, and then closes a post as its duplicate. */
+export function askForOriginal(post: Channel, onDone?: () => void): void {
+  openDialog((onClose) => createElement(DuplicateDialog, { post, onClose, ...(onDone && { onDone }) }));
 }
 
 function onKey(event: KeyboardEvent): void {
-  const closes = isShortcut(event, "closePost");
+  const isDuplicate = isShortcut(event, "closeDuplicate");
+  const closes = isDuplicate || isShortcut(event, "closePost");
   const place = (closes || isShortcut(event, "post")) && isForPage(event) && currentPlace();
   if (!place || !(event.target instanceof HTMLElement) || event.target.closest(".float")) return;
   event.preventDefault();
@@ -64,7 +69,11 @@ function onKey(event: KeyboardEvent): void {
   if (closes) {
     // A key that is held must not close the whole list.
     if (event.repeat || !from || !postPermissions(from).edit) return;
-    void close(from);
+    if (isDuplicate) {
+      askForOriginal(from, () => goOn(from.id));
+      return;
+    }
+    void closePost(from);
   }
   step(place, from?.id, event.key === "PageUp" ? -1 : 1);
 }

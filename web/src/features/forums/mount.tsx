@@ -21,6 +21,7 @@ import { postPermissions, setAnswer } from "./requests";
 
 const MoveMessage = lazy(async () => (await import("./move-message")).MoveMessage);
 const MoveThread = lazy(async () => (await import("./move-thread")).MoveThread);
+const FoundPost = lazy(async () => (await import("./answer")).FoundPost);
 
 /** The flag of a message that a moderator has moved into a forum. */
 const movedFlag = 1 << 25;
@@ -76,6 +77,7 @@ function DefaultReaction({ message }: { message: Message }) {
   );
 }
 
+mount("found-post", FoundPost);
 mount("beginning", Title, ({ channel }) => postOf(channel));
 mount("message", AnswerLabel, ({ message }) => postOf(message.channel_id)?.answer_id === message.id);
 mount("message", MovedLabel, ({ message }) => message.flags & movedFlag);

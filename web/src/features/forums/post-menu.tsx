@@ -18,6 +18,7 @@ import { useValue } from "../../ui/value";
 import { useContributions } from "../slots/slots";
 import { setMember } from "../threads/actions";
 import { confirmDeleteThread } from "../threads/menu";
+import { askForOriginal } from "./keys";
 import { changePost, postPermissions } from "./requests";
 import { TagPicker, tagsOf } from "./tags";
 
@@ -29,7 +30,8 @@ export function PostMenu({ id, at, onClose }: { id: Id; at: Anchor; onClose(): v
   const may = useValue(() => post && postPermissions(post), [post]);
   const contributed = useContributions("channel-menu", { channel: id, guild: post?.guild_id });
   if (!post?.thread_metadata || !may) return null;
-  const { archived, locked } = post.thread_metadata;
+  const { locked } = post.thread_metadata;
+  const isClosed = post.closed || Boolean(post.duplicate_of);
   const confirmDelete = () => confirmDeleteThread(post, t.delete, t.notDeleted);
   return (
     <Menu
@@ -62,11 +64,18 @@ export function PostMenu({ id, at, onClose }: { id: Id; at: Anchor; onClose(): v
           run: () => changePost(post, { flags: (post.flags ?? 0) ^ pinnedFlag }),
         },
         may.edit && {
-          label: archived ? t.reopen : t.close,
+          label: isClosed ? t.reopen : t.close,
           icon: "clock",
-          ...(!archived && { shortcut: shortcuts.closePost }),
-          run: () => changePost(post, { archived: !archived }),
+          ...(!isClosed && { shortcut: shortcuts.closePost }),
+          run: () => changePost(post, isClosed ? { archived: false, duplicate_of: null } : { archived: true }),
         },
+        may.edit &&
+          !post.duplicate_of && {
+            label: t.closeDuplicate,
+            icon: "link",
+            shortcut: shortcuts.closeDuplicate,
+            run: () => askForOriginal(post),
+          },
         may.moderate && {
           label: locked ? t.unlock : t.lock,
           icon: "lock",

@@ -46,13 +46,18 @@ export function postPermissions({ id, owner_id: owner, thread_metadata: state }:
   };
 }
 
-type Change = Pick<Channel, "name" | "applied_tags" | "flags"> & { archived?: boolean; locked?: boolean };
+type Change = Pick<Channel, "name" | "applied_tags" | "flags" | "closed" | "duplicate_of"> & {
+  archived?: boolean;
+  locked?: boolean;
+};
 
 /** Changes a post, and shows it at once. Answers whether it worked. */
 export function changePost({ id }: Channel, body: Change): Promise<boolean> {
   const { archived, locked, ...fields } = body;
   const state = { ...(archived !== undefined && { archived }), ...(locked !== undefined && { locked }) };
-  return update(threadPatch(id, fields, state), () => client.api.patch(`/channels/${id}`, body));
+  // Archiving closes a post, unless the change says otherwise.
+  const shown = { ...(archived !== undefined && { closed: archived }), ...fields };
+  return update(threadPatch(id, shown, state), () => client.api.patch(`/channels/${id}`, body));
 }
 
 /** Marks a message as a post's answer, or with null none. */

@@ -4,7 +4,6 @@ import { emojiKey, forumLimits } from "../../core/model/forum";
 import { Permission } from "../../core/model/permissions";
 import type { Channel, ForumTag, Id } from "../../core/model/types";
 import { client } from "../../core/start";
-import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { EmojiGlyph } from "../emoji/glyph";
@@ -36,15 +35,6 @@ export function AppliedTags({ post }: { post: Channel }) {
       <TagName tag={tag} guild={post.guild_id} />
     </span>
   ));
-}
-
-export function AnsweredLabel() {
-  return (
-    <span className="post-label answered">
-      <Icon name="check" />
-      {useStrings(postStrings).answered}
-    </span>
-  );
 }
 
 interface TagButtonsProps {

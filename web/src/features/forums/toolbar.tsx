@@ -1,5 +1,6 @@
 import { useEffect, useState } from "react";
 import { forumStrings } from "strings/forum";
+import { postStrings } from "strings/post";
 import { searchStrings } from "strings/search";
 import type { Channel } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -8,6 +9,7 @@ import { Icon } from "../../ui/icon";
 import { Menu } from "../../ui/menu";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
+import { useCounts } from "./counts";
 import { type Filter, statuses } from "./filter";
 import { TagButtons } from "./tags";
 import { isGallery, setGallery, type Visit } from "./visit";
@@ -26,6 +28,8 @@ interface ToolbarProps {
 export function Toolbar({ forum, visit, filter, onWrite }: ToolbarProps) {
   const t = useStrings(forumStrings);
   const search = useStrings(searchStrings);
+  const states = useStrings(postStrings);
+  const countOf = useCounts(forum.id);
   const hasDraft = useValue(() => client.drafts.has(visit.forum), [visit]);
   const gallery = useValue(() => isGallery(forum), [forum]);
   const [menuAt, setMenuAt] = useState<Element>();
@@ -62,7 +66,8 @@ export function Toolbar({ forum, visit, filter, onWrite }: ToolbarProps) {
       >
         {statuses.map((status) => (
           <option key={status} value={status}>
-            {t[status]}
+            {status === "all" || status === "unanswered" ? t[status] : states[status]}
+            {countOf(status) && ` (${countOf(status)})`}
           </option>
         ))}
       </select>

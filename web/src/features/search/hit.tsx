@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useMemo, useRef, useState } from "react";
+import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { searchStrings } from "strings/search";
 import { subscribe } from "../../core/event-bus";
 import { type Id, isThread, type Message, suppressEmbedsFlag } from "../../core/model/types";
@@ -20,11 +20,15 @@ interface HitProps {
   scope: Scope;
   /** The person comes back from this hit. */
   isReturnedTo: boolean;
+  /** It stands below another hit of the same post, which has the title. */
+  isFurther?: boolean;
   onOpen(at: Origin): void;
+  /** What else its post has. */
+  children?: ReactNode;
 }
 
 /** One message that was found, and the link to its place. */
-export function Hit({ message, scope, isReturnedTo, onOpen }: HitProps) {
+export function Hit({ message, scope, isReturnedTo, isFurther, onOpen, children }: HitProps) {
   const t = useStrings(searchStrings);
   const id = message.channel_id;
   const guild = scope.place === "here" ? scope.guild : message.guild_id;
@@ -57,7 +61,7 @@ export function Hit({ message, scope, isReturnedTo, onOpen }: HitProps) {
       <MessageCard
         message={message}
         guild={guild}
-        title={title}
+        title={isFurther ? undefined : title}
         bodyRef={body}
         renderText={(text) => <Excerpt text={text} message={message} guild={guild} pattern={pattern} />}
       />
@@ -69,6 +73,7 @@ export function Hit({ message, scope, isReturnedTo, onOpen }: HitProps) {
       >
         {label()}
       </Link>
+      {children}
     </li>
   );
 }

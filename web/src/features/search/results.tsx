@@ -10,8 +10,11 @@ import type { Id } from "../../core/model/types";
 import { channelQuery } from "../../core/query/common";
 import { Button } from "../../ui/button";
 import { useStrings } from "../../ui/strings";
+import { Slot } from "../slots/slots";
 import { named } from "./choices";
+import { groupByPost } from "./groups";
 import { Hit } from "./hit";
+import type { FoundMessage } from "./matches";
 import { type Reading, read } from "./query";
 import { type Origin, type Scope, search } from "./request";
 import { Chips, Notes } from "./understood";
@@ -150,6 +153,12 @@ export function Results({ text, scope, start, onOpen, onSearch }: ResultsProps) 
   const none = isContinued && !isFirst ? t.noMore : t.none;
   const summary = total ? counted : rest ? t.noneYet : none;
   const waiting = isBuilding ? t.building : t.searching;
+  const propsOf = (message: FoundMessage) => ({
+    message,
+    scope,
+    isReturnedTo: message.id === opened,
+    onOpen: (at: Origin) => onOpen({ order, offset, continued, isFirst, message: message.id }, at),
+  });
   return (
     <>
       {answer && <Chips text={text} {...answer} onSearch={onSearch} />}
@@ -178,14 +187,17 @@ export function Results({ text, scope, start, onOpen, onSearch }: ResultsProps) 
         </button>
       )}
       <ol aria-label={t.results}>
-        {found?.messages.flat().map((message) => (
-          <Hit
-            key={message.id}
-            message={message}
-            scope={scope}
-            isReturnedTo={message.id === opened}
-            onOpen={(at) => onOpen({ order, offset, continued, isFirst, message: message.id }, at)}
-          />
+        {groupByPost(found?.messages.flat() ?? [], found?.threads ?? []).map(({ post, first, further }) => (
+          <Hit key={first.id} {...propsOf(first)}>
+            {further.length > 0 && (
+              <ol>
+                {further.map((message) => (
+                  <Hit key={message.id} {...propsOf(message)} isFurther />
+                ))}
+              </ol>
+            )}
+            {post && <Slot name="found-post" props={{ post, hits: [first, ...further].map(({ id }) => id) }} />}
+          </Hit>
         ))}
       </ol>
       {rest && (

@@ -101,7 +101,11 @@ export function Search({ origin, start, onClose }: SearchProps) {
       narrowPosts(true);
     }
     const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    const stops = [...event.currentTarget.querySelectorAll<HTMLElement>("form input, .search-hit > a")];
+    const stops = [
+      ...event.currentTarget.querySelectorAll<HTMLElement>(
+        "form input, .search-hit > a, .search-hit button.post-action",
+      ),
+    ];
     const at = stops.indexOf(event.target as HTMLElement);
     if (!by || at < 0 || event.defaultPrevented) return;
     event.preventDefault();

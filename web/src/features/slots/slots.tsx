@@ -35,6 +35,8 @@ export interface Slots {
   "composer-tool": InChannel & { onSent(): void };
   /** Above the title in the form for a new post. `channel` is the forum. */
   "post-form": InChannel;
+  /** In the search, below the messages that were found in one post. */
+  "found-post": { post: Id; hits: readonly Id[] };
   /** Among the buttons above a channel. */
   header: InChannel;
   /** At the end of those buttons. */

@@ -52,7 +52,13 @@ extension ChannelActor {
     /// Reads from Postgres, so that a list loads no post and shows nothing that may be retracted.
     func posts(_ ids: [ChannelID], _ command: ChannelCommand) async throws -> CommandReply {
         try require(.readMessageHistory, of: command.caller)
-        let (posts, messages) = try await read(Array(ids.prefix(Messages.pageLimit)), for: command.caller)
+        let (stored, messages) = try await read(Array(ids.prefix(Messages.pageLimit)), for: command.caller)
+        // POST_STATE_UPDATE runs ahead of the commit, and the list must not be older than that event.
+        let posts = stored.map { thread in
+            var thread = thread
+            if let loaded = home?.state?.threads[thread.id]?.post { thread.post?.awaitsAuthor = loaded.awaitsAuthor }
+            return thread
+        }
         // The reader may have lost the forum meanwhile, and this node the slot (I7).
         guard !isOver, posts.allSatisfy({ $0.epoch <= state.epoch }) else { throw SlotLoss.notBegun }
         try require(.readMessageHistory, of: command.caller)

@@ -1,5 +1,6 @@
 import FluxCommands
 import FluxCore
+import FluxStore
 
 /// A post whose first message its forum has composed.
 struct NewPost: Sendable {
@@ -17,6 +18,10 @@ struct NewPost: Sendable {
 
 /// Making and changing posts, beyond what holds for all threads.
 extension GuildThreads {
+    private static let storedThreads = GuildLookup<ChannelID, Channel>(each: { id, guild in
+        try await Threads(guild.services.database).batch([id]).first
+    })
+
     static func plan(
         _ new: NewPost, at now: Timestamp, _ state: inout GuildState
     ) throws(APIError) -> (post: Channel, changes: [GuildChange]) {
@@ -65,6 +70,23 @@ extension GuildThreads {
         let pinned = state.threads.activePosts.count { $0.parentID == post.parentID && $0.post?.isPinned == true }
         if new.isPinned, pinned >= GuildLimits.pinnedPosts {
             throw .tooMany("pinned threads in a forum channel", GuildLimits.pinnedPosts, code: 30047)
+        }
+    }
+
+    /// Refuses an original that the caller cannot read, in the same words as one that does not exist. A duplicate is no original,
+    /// so posts form no circle.
+    static func check(original: ChannelID, of id: ChannelID, _ request: GuildRequest, _ state: inout GuildState)
+        throws(APIError)
+    {
+        var thread = state.threads[original]
+        if thread == nil { thread = try request.lookups.find(storedThreads, original) }
+        guard original != id, let post = thread?.post, post.duplicateOf == nil, let forumID = thread?.parentID,
+            state.permissions(of: request.callerID, in: forumID, at: request.now)
+                .contains([.viewChannel, .readMessageHistory])
+        else {
+            throw .form(
+                ["duplicate_of"], code: "BASE_TYPE_INVALID",
+                message: "Must be another post of this guild that is no duplicate itself.")
         }
     }
 

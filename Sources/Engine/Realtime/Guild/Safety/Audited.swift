@@ -42,7 +42,7 @@ extension Channel: Audited {
         "locked", "publication", "retention",
         "auto_archive_duration", "invitable", "default_auto_archive_duration", "default_thread_rate_limit_per_user",
         "available_tags", "default_reaction_emoji", "applied_tags", "flags", "position", "default_sort_order",
-        "default_forum_layout", "default_tag_setting",
+        "default_forum_layout", "default_tag_setting", "closed", "duplicate_of",
     ]
     var auditedObject: JSON {
         // Overwrites have entries of their own.

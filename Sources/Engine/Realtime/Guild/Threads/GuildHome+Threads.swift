@@ -51,6 +51,7 @@ extension GuildHome {
         }
         // If the lane is full, the thread's next change stores the counts.
         commitInBackground(.setThreadCounts(thread))
+        rereadLastWriter(of: id)
         if let answerID = thread.post?.answerID, deleted.contains(answerID) {
             followUp(.thread(.forgetAnswer, id, target: answerID), by: .nobody)
         }

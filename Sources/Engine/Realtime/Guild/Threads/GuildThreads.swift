@@ -191,7 +191,10 @@ enum GuildThreads {
         if let move { (old.channel, old.details.post) = (move.moved, move.moved.post) }
         var (channel, details, reader) = (old.channel, old.details, request.reader)
         channel.name = reader.name("name", GuildLimits.channelName).value ?? channel.name
-        details.isArchived = reader.bool("archived").value ?? details.isArchived
+        let (archives, closes) = (
+            reader.bool("archived").value, details.post == nil ? nil : reader.bool("closed").value
+        )
+        details.isArchived = archives ?? (closes == true || details.isArchived)
         details.isLocked = reader.bool("locked").value ?? details.isLocked
         readFields(of: &channel, &details, &reader)
         details.post?.read(&reader)
@@ -207,6 +210,12 @@ enum GuildThreads {
             isRenamed || isRetimed || details.isInvitable != old.details.isInvitable || details.post != old.details.post
         if !old.isModerator {
             guard !needsModerator, old.isStarter || !(isEdited || details.isArchived) else { throw .missingPermissions }
+        }
+        // Archiving is how Discord's clients and bots close a post.
+        let isClosed = details.isArchived && (closes ?? archives ?? old.details.post?.isClosed ?? false)
+        details.post?.isClosed = isClosed
+        if let original = details.post?.duplicateOf, original != old.details.post?.duplicateOf {
+            try check(original: original, of: id, request, &state)
         }
         var others: [GuildChange] = []
         // Threads and posts have separate limits.
@@ -261,6 +270,7 @@ enum GuildThreads {
         let others = try makeRoom(toReopen: channel, request, &state)
         channel.thread?.unarchivedBy = request.callerID
         channel.thread?.isArchived = false
+        channel.post?.isClosed = false
         channel.thread?.changedAt = request.now
         return GuildPlan(changes: others + [.subject(ThreadChange.updated(channel))], reply: .nothing)
     }

@@ -68,7 +68,9 @@ struct ThreadMove {
         moved.post = new.forum.map { forum in
             let names = (thread.post?.tags ?? []).compactMap { old.forum?.tag($0)?.name }
             let tags = names.compactMap { name in forum.tags.first { $0.name == name }?.id }
-            return PostDetails(tags: tags, answerID: thread.post?.answerID)
+            var post = thread.post ?? PostDetails()
+            (post.tags, post.isPinned) = (tags, false)
+            return post
         }
 
         if Self.mayBePublic(moved, in: new), !Self.isPublic(thread, in: old) {

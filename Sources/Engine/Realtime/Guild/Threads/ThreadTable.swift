@@ -64,11 +64,12 @@ struct ThreadTable {
         for userID in details.members.keys { joined[userID, default: []].insert(channel.id) }
     }
 
-    /// Takes over a thread's settings. Its head and counts stay, because messages went on while the change was committed.
+    /// Takes over a thread's settings. Its head, counts and last writer stay, because messages went on while the change was committed.
     mutating func update(_ changed: Channel) {
         guard var details = changed.thread, let old = all[changed.id]?.thread else { return }
         (details.messageCount, details.totalSent, details.members) = (old.messageCount, old.totalSent, old.members)
         (details.followers, details.leavers) = (old.followers, old.leavers)
+        details.post?.awaitsAuthor = old.post?.awaitsAuthor ?? false
         modify(changed.id) {
             ($0.name, $0.slowmodeSeconds, $0.thread) = (changed.name, changed.slowmodeSeconds, details)
         }
@@ -80,7 +81,9 @@ struct ThreadTable {
     mutating func move(_ moved: Channel) {
         guard var thread = all[moved.id] else { return }
         remove(moved.id)
+        let awaitsAuthor = thread.post?.awaitsAuthor ?? false
         (thread.parentID, thread.kind, thread.post) = (moved.parentID, moved.kind, moved.post)
+        thread.post?.awaitsAuthor = awaitsAuthor
         insert(thread)
     }
 

@@ -56,6 +56,11 @@ extension UndoPlanner {
 
     /// An archived thread cannot be edited. The plan has only its last state, so nobody sees it open in between.
     private mutating func update(thread: Channel, _ fields: JSON) throws(APIError) {
+        var fields = fields
+        // Archiving it again must not close a post that only time had archived.
+        if let post = thread.post, fields["archived"] == true, fields["closed"] == .none {
+            fields = fields.overlaid(with: ["closed": .bool(post.isClosed)])
+        }
         let staysArchived = thread.thread?.isArchived == true && thread.post == nil && fields["archived"] != false
         guard staysArchived, fields.without(["parent_id", "locked"]).objectValue?.isEmpty == false else {
             return try update(.updateChannel(thread.id), fields)

@@ -40,7 +40,11 @@ enum ThreadRow {
     }
 
     private static let post = Columns<PostDetails> { row in
-        PostDetails(tags: row["p.tags"], isPinned: row["p.is_pinned"], answerID: row["p.answer_id"])
+        var post = PostDetails(tags: row["p.tags"], isPinned: row["p.is_pinned"], answerID: row["p.answer_id"])
+        post.duplicateOf = row["p.duplicate_of"]
+        post.isClosed = row["CASE WHEN p.id IS NOT NULL THEN p.is_closed IS TRUE AND t.archived END"]
+        post.awaitsAuthor = row["CASE WHEN p.id IS NOT NULL THEN awaits_author(c.id, c.owner_id, newest.id) END"]
+        return post
     }
 
     static func read(members rows: [Row], into threads: inout [Channel]) throws(StoreError) {

@@ -120,11 +120,12 @@ extension GeneratedHistory {
             CASE WHEN idle_at < now() THEN idle_at END
         FROM demo_heads c JOIN demo_messages m ON m.channel_id = c.id
         WHERE c.parent_id IS NOT NULL GROUP BY 1, 2, idle_at, last_id ORDER BY 1, 2;
-        INSERT INTO posts (id, forum_id, last_message_id, answer_id, archived_at, is_pinned, tags)
+        INSERT INTO posts (id, forum_id, last_message_id, answer_id, archived_at, is_pinned, tags, is_closed)
         SELECT c.id, c.parent_id, last_id, CASE WHEN pg_temp.chance(key, 7) < 0.6 THEN nullif(last_id, c.id) END,
             CASE WHEN idle_at < now() THEN idle_at END, false,
             ARRAY(SELECT (tag ->> 'id')::bigint FROM json_array_elements(f.forum -> 'available_tags') WITH ORDINALITY AS t (tag, n)
-                WHERE pg_temp.chance(key, 200 + t.n) < 0.25)
+                WHERE pg_temp.chance(key, 200 + t.n) < 0.25),
+            idle_at < now() - interval '7 days'
         FROM demo_heads c JOIN channels f ON f.id = c.parent_id WHERE is_post ORDER BY c.id;
         INSERT INTO channel_floors (channel_id, seq, epoch, last_message_id)
         SELECT parent_id, 0, 0, max(id) FROM demo_heads WHERE is_post GROUP BY 1;
@@ -147,6 +148,8 @@ extension GeneratedHistory {
             CASE WHEN target_id IS NOT NULL THEN convert_to(format('{"reference":{"type":0,"channel":"%s","message":"%s"%s}}',
                 channel_id, target_id, ',"guild":"' || guild_id || '"'), 'UTF8') END
         FROM demo_messages m JOIN demo_texts t ON NOT t.is_title AND t.n = m.text_n ORDER BY id;
+        UPDATE posts p SET awaits_author = awaits_author(p.id, (SELECT owner_id FROM channels WHERE id = p.id), p.last_message_id)
+        FROM demo_heads h WHERE h.id = p.id AND p.is_closed IS NOT TRUE;
         """
 
     private static let reactions = """

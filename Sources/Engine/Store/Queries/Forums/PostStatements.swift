@@ -10,8 +10,12 @@ extension Statement {
             [
                 .id(post.id), .id(post.parentID), .id(post.lastMessageID ?? post.id), .id(post.post?.answerID),
                 .timestamp(archivedAt), .bool(post.post?.isPinned ?? false), .ids(post.post?.tags ?? []),
+                .bool(post.post?.isClosed ?? false), .id(post.post?.duplicateOf),
             ])
     }
+
+    /// Stores who wrote last in a post, from its messages.
+    package static func renewAwaitsAuthor(of id: ChannelID) -> Statement { Statement(Queries.renew, [.id(id)]) }
 
     /// Stores the details of posts that pass no guild's actor, after their threads and messages.
     package static func importPosts(_ posts: [Channel]) -> [Statement] {
@@ -33,6 +37,7 @@ extension Statement {
                 .optionalIDs(posts.map(\.post?.answerID)),
                 .timestampArray(posts.map { $0.thread?.isArchived == true ? $0.thread?.changedAt : nil }),
                 .boolArray(posts.map { $0.post?.isPinned ?? false }), .textArray(tags),
+                .boolArray(posts.map { $0.post?.isClosed ?? false }), .optionalIDs(posts.map(\.post?.duplicateOf)),
             ])
     }
 
@@ -48,21 +53,33 @@ extension Statement {
         static let put = PreparedQuery(
             "posts.put",
             """
-            INSERT INTO posts (id, forum_id, last_message_id, answer_id, archived_at, is_pinned, tags)
-            VALUES ($1, $2, $3, (SELECT id FROM messages WHERE channel_id = $1 AND id = $4 AND deleted_seq IS NULL), $5, $6, $7)
+            INSERT INTO posts (id, forum_id, last_message_id, answer_id, archived_at, is_pinned, tags, is_closed, duplicate_of)
+            VALUES ($1, $2, $3, (SELECT id FROM messages WHERE channel_id = $1 AND id = $4 AND deleted_seq IS NULL), $5, $6, $7, $8, $9)
             ON CONFLICT (id) DO UPDATE SET last_message_id = $3, answer_id = excluded.answer_id, archived_at = $5,
-                is_pinned = $6, tags = $7
-            """, [.int8, .int8, .int8, .int8, .timestamptz, .bool, .int8Array])
+                is_pinned = $6, tags = $7, is_closed = $8, duplicate_of = $9
+            """, [.int8, .int8, .int8, .int8, .timestamptz, .bool, .int8Array, .bool, .int8])
+
+        static let renew = PreparedQuery(
+            "posts.renewAwaitsAuthor",
+            """
+            UPDATE posts SET awaits_author = awaits_author IS NOT TRUE
+            WHERE id = $1 AND (awaits_author IS TRUE) <> awaits_author($1, (SELECT owner_id FROM channels WHERE id = $1), \(Int64.max))
+            """, [.int8])
 
         static let insert = PreparedQuery(
             "posts.insert",
             """
-            INSERT INTO posts (id, forum_id, last_message_id, answer_id, archived_at, is_pinned, tags)
+            INSERT INTO posts (id, forum_id, last_message_id, answer_id, archived_at, is_pinned, tags, is_closed, duplicate_of)
             SELECT p.id, forum_id, last_message_id, CASE WHEN answer_id IS NOT NULL THEN (
                     SELECT m.id FROM messages m WHERE m.channel_id = p.id AND m.id = p.answer_id AND m.deleted_seq IS NULL) END,
-                archived_at, is_pinned, tags::bigint[]
-            FROM unnest($1, $2, $3, $4, $5, $6, $7) AS p (id, forum_id, last_message_id, answer_id, archived_at, is_pinned, tags)
-            """, [.int8Array, .int8Array, .int8Array, .int8Array, .timestamptzArray, .boolArray, .textArray])
+                archived_at, is_pinned, tags::bigint[], is_closed, duplicate_of
+            FROM unnest($1, $2, $3, $4, $5, $6, $7, $8, $9)
+                AS p (id, forum_id, last_message_id, answer_id, archived_at, is_pinned, tags, is_closed, duplicate_of)
+            """,
+            [
+                .int8Array, .int8Array, .int8Array, .int8Array, .timestamptzArray, .boolArray, .textArray, .boolArray,
+                .int8Array,
+            ])
 
         static let delete = PreparedQuery(
             "posts.delete",

@@ -30,7 +30,15 @@ package struct Posts: Sendable {
             .map { row throws(StoreError) in (try row.id(0), try row.id(1)) }
     }
 
+    /// What `renewAwaitsAuthor` has stored.
+    package func awaitsAuthor(_ id: ChannelID) async throws(StoreError) -> Bool {
+        try await database.run(Statement(Queries.awaitsAuthor, [.id(id)])).first?.bool(0) ?? false
+    }
+
     private enum Queries {
+        static let awaitsAuthor = PreparedQuery(
+            "posts.awaitsAuthor", "SELECT awaits_author IS TRUE FROM posts WHERE id = $1", [.int8])
+
         static let firstMessages = PreparedQuery.forEach(
             "posts.firstMessages", order: nil, [],
             """

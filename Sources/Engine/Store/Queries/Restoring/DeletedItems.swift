@@ -146,6 +146,9 @@ package struct DeletedItems: Sendable {
             thread.thread?.post = PostDetails(
                 tags: try row.ids(0), isPinned: try row.bool(1), answerID: try row.optionalID(2))
             access.isPublishedSince = try row.bool(3)
+            thread.post?.duplicateOf = try row.optionalID(4)
+            thread.post?.isClosed = try row.bool(5)
+            thread.post?.awaitsAuthor = try row.bool(6)
         }
         return .thread(thread, access)
     }
@@ -236,7 +239,8 @@ package struct DeletedItems: Sendable {
             "post",
             """
             SELECT p.tags, p.is_pinned, (SELECT id FROM messages WHERE channel_id = $2 AND id = p.answer_id AND deleted_seq IS NULL),
-                NOT d.was_public AND \(isPublic(post: "d"))
+                NOT d.was_public AND \(isPublic(post: "d")), p.duplicate_of, p.is_closed IS TRUE AND p.archived_at IS NOT NULL,
+                awaits_author($2, (SELECT owner_id FROM channels WHERE id = $2), \(Int64.max))
             FROM deleted_items d, jsonb_populate_record(NULL::posts, d.former_row) p
             WHERE d.guild_id = $1 AND d.id = $2 AND d.former_row IS NOT NULL
             """)

@@ -46,7 +46,7 @@ public struct ChannelFeature: Feature {
                 [
                     "name?": .nullable(.string(1, 100)), "type?": .choice(0, 5), "archived?": .bool, "locked?": .bool,
                     "invitable?": .bool, "auto_archive_duration?": .archiveMinutes, "icon?": .imageData, "owner?": .id,
-                    "applied_tags?": .appliedTags,
+                    "applied_tags?": .appliedTags, "closed?": .bool, "duplicate_of?": .nullable(.id),
                 ]), response: .channel,
             errors: [30047, 30060, 40061, 40066, 40067, 50033, 50083, 160_005, 910_180, 910_181, 910_182],
             notes: """

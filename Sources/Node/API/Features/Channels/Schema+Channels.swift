@@ -31,7 +31,7 @@ extension Schema {
                 "retention?": .retention,
                 "thread_metadata?": .threadMetadata, "message_count?": .integer, "member_count?": .integer,
                 "total_message_sent?": .integer, "member?": .threadMember, "applied_tags?": .appliedTags,
-                "answer_id?": .nullable(.id),
+                "answer_id?": .nullable(.id), "duplicate_of?": .nullable(.id), "closed?": .bool, "state?": .postState,
                 "is_message_request?": .bool, "is_message_request_timestamp?": .nullable(.time),
             ]))
     static let eventPage = named(

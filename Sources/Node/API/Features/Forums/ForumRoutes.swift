@@ -45,6 +45,17 @@ public struct ForumRoutes: Sendable {
             return try await respond(PostSearch(search).similar(to: title, in: query.forum), request, coverage)
         }
         Route(
+            .get, "/channels/{channel}/threads/counts", "Count posts by state", access: .user, response: .postCounts,
+            needs: .readMessageHistory, errors: [50024], notes: "It serves only forums. Each count stops at 1,000."
+        ) { request in
+            let counts = try await PostSearch(database).counts(readableForum(request))
+            // The caller may have lost the forum meanwhile (I7).
+            _ = try await readableForum(request)
+            var object = JSONObject()
+            for state in PostState.allCases { object[state.name] = JSON(counts[state] ?? 0) }
+            return .json(JSON.object(object))
+        }.needing(.seven)
+        Route(
             .put, "/channels/{channel}/answer", "Mark a post's answer", access: .user, limit: .guildChange,
             body: ["message_id": .id], response: .channel, errors: [10008, 160_005],
             notes: """

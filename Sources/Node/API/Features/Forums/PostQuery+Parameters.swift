@@ -14,6 +14,12 @@ extension PostQuery {
         needsAllTags = try query.filterChoices("tag_setting", ["match_some", "match_all"]).first == "match_all"
         isArchived = try query.flag("archived")
         isAnswered = try query.flag("answered")
+        let names = Set(query.all("state").flatMap { $0.split(separator: ",") }.map(String.init))
+        states = PostState.allCases.filter { names.contains($0.name) }
+        guard states.count == names.count else {
+            let known = PostState.allCases.map(\.name).joined(separator: ", ")
+            throw .form(["state"], code: "BASE_TYPE_CHOICES", message: "Must be one of \(known).")
+        }
         following = try query.flag("following").map { (caller, $0) }
         after = try query.snowflake("min_id")
         before = try query.snowflake("max_id")

@@ -1,0 +1,52 @@
+import { forumStrings } from "strings/forum";
+import { postStrings } from "strings/post";
+import { getStrings } from "../../core/i18n/strings";
+import { isPinned, pinnedFlag } from "../../core/model/forum";
+import { Permission } from "../../core/model/permissions";
+import type { Channel, Id } from "../../core/model/types";
+import { channelPath } from "../../core/routes";
+import { client } from "../../core/start";
+import { toast, tryOrToast } from "../../ui/toast";
+import { changePost } from "./requests";
+
+/** The next post opens after a closing, so a toast says what has happened. */
+function offerUndo(post: Channel, note?: Id): void {
+  const t = getStrings(forumStrings);
+  const { closed = false, duplicate_of = null } = post;
+  const archived = post.thread_metadata?.archived ?? false;
+  const run = async () => {
+    // Closing also unpins.
+    const isBack = await changePost(post, {
+      archived,
+      closed,
+      duplicate_of,
+      ...(isPinned(post) && { flags: pinnedFlag }),
+    });
+    if (!isBack || !note) return;
+    await tryOrToast(getStrings(postStrings).notChanged, () =>
+      client.api.delete(`/channels/${post.id}/messages/${note}`),
+    );
+  };
+  toast(t.closed(post.name ?? ""), { label: t.undo, run });
+}
+
+export async function closePost(post: Channel): Promise<void> {
+  if (!post.closed && (await changePost(post, { archived: true }))) offerUndo(post);
+}
+
+/** Answers whether it worked. A reply with the link goes first, because only a message makes the post unread for its author. */
+export async function closeAsDuplicate(post: Channel, original: Channel): Promise<boolean> {
+  const t = getStrings(postStrings);
+  const { store, api } = client;
+  let note: Id | undefined;
+  if (post.owner_id !== store.me.get()?.id && store.permissions({ channel: post.id }) & Permission.sendMessages) {
+    const content = `${t.askedBefore} ${location.origin}${channelPath(original, original.answer_id ?? undefined)}`;
+    const send = async () => {
+      note = (await api.post(`/channels/${post.id}/messages`, { content })).id;
+    };
+    if (!(await tryOrToast(t.notChanged, send))) return false;
+  }
+  const isClosed = await changePost(post, { archived: true, duplicate_of: original.id });
+  if (isClosed) offerUndo(post, note);
+  return isClosed;
+}
