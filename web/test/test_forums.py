@@ -73,7 +73,7 @@ def test_a_question_is_asked_and_answered(club):
     ben.get_by_role("textbox", name="Message").fill("For the north ridge")
     press(ben, "Gear", "Post")
     expect(card(ada, "Which rope?")).to_contain_text("For the north ridge")
-    expect(card(ada, "Which rope?").locator(".post-label")).to_have_text(["New", "🎒Gear"])
+    expect(card(ada, "Which rope?").locator(".post-label")).to_have_text(["New", "Needs a reply", "🎒Gear"])
 
     titles(ada).click()
     write(club.ada, "Sixty metres")

@@ -54,6 +54,12 @@ export function goOn(from: Id): void {
   if (place) step(place, from, 1);
 }
 
+/** The next post is found first, while this one still has its place in the list. */
+export function closeAndGoOn(post: Channel): void {
+  goOn(post.id);
+  void closePost(post);
+}
+
 /** Asks for the original, and then closes a post as its duplicate. */
 export function askForOriginal(post: Channel, onDone?: () => void): void {
   openDialog((onClose) => createElement(DuplicateDialog, { post, onClose, ...(onDone && { onDone }) }));
@@ -66,16 +72,11 @@ function onKey(event: KeyboardEvent): void {
   if (!place || !(event.target instanceof HTMLElement) || event.target.closest(".float")) return;
   event.preventDefault();
   const from = client.store.channels.peek(event.target.dataset.post ?? "") ?? place.post;
-  if (closes) {
-    // A key that is held must not close the whole list.
-    if (event.repeat || !from || !postPermissions(from).edit) return;
-    if (isDuplicate) {
-      askForOriginal(from, () => goOn(from.id));
-      return;
-    }
-    void closePost(from);
-  }
-  step(place, from?.id, event.key === "PageUp" ? -1 : 1);
+  if (!closes) step(place, from?.id, event.key === "PageUp" ? -1 : 1);
+  // A key that is held must not close the whole list.
+  if (!closes || event.repeat || !from || !postPermissions(from).edit) return;
+  if (isDuplicate) askForOriginal(from, () => goOn(from.id));
+  else closeAndGoOn(from);
 }
 
 /** Goes from a post's reply field to its row, or to the next one if the post has left the list. */

@@ -12,9 +12,9 @@ import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { setMember } from "../threads/actions";
 import { Original } from "./answer";
-import { closeAsDuplicate, closePost } from "./closing";
+import { closeAsDuplicate } from "./closing";
 import { isOpen } from "./filter";
-import { goOn } from "./keys";
+import { closeAndGoOn, goOn } from "./keys";
 import { postPermissions } from "./requests";
 import { SimilarQuestions } from "./similar";
 import { StateLabel } from "./state";
@@ -46,10 +46,7 @@ function Bar({ post, mayClose }: { post: Channel; mayClose: boolean }) {
   const { id, answer_id: answer, member, thread_metadata: state } = post;
   const states = [isPinned(post) && t.pinned, state?.locked && t.locked];
   const hasList = useValue(() => !isInboxPath(currentPath.get()), []);
-  const close = () => {
-    void closePost(post);
-    goOn(id);
-  };
+  const close = () => closeAndGoOn(post);
   return (
     <div className="post-bar">
       <div className="post-labels">
