@@ -44,7 +44,10 @@ package struct KeywordHits: Sendable {
     }
 
     /// The changes since an earlier call, and the `snapshot` for the next one. A first call has none.
-    package func changes(since snapshot: String?) async throws(StoreError) -> (changes: [Change], snapshot: String?) {
+    /// `isInUse` says whether anybody has a keyword.
+    package func changes(since snapshot: String?) async throws(StoreError)
+        -> (changes: [Change], snapshot: String?, isInUse: Bool)
+    {
         let rows = try await database.lookUp(Statement(Queries.changes, [.text(snapshot)]))
         var changes: [Change] = []
         for row in rows {
@@ -52,7 +55,7 @@ package struct KeywordHits: Sendable {
             let channels = zip(try row.ids(3), try row.ids(4)).map { (id: $0, author: $1) }
             changes.append(Change(guild: guild, holders: try row.ids(2), channels: channels))
         }
-        return (changes, try rows.first?.text(0))
+        return (changes, try rows.first?.text(0), try rows.first?.bool(5) == true)
     }
 
     /// Deletes the hits that are no longer listed, and the changes that every node has read.
@@ -97,7 +100,8 @@ package struct KeywordHits: Sendable {
             """
             SELECT snapshot::text, c.guild_id,
                 ARRAY(SELECT user_id FROM keywords k WHERE id = c.keyword_id
-                    AND (SELECT true FROM members WHERE guild_id = c.guild_id AND user_id = k.user_id)), c.channels, c.authors
+                    AND (SELECT true FROM members WHERE guild_id = c.guild_id AND user_id = k.user_id)), c.channels, c.authors,
+                (SELECT max(id) FROM keywords) IS NOT NULL
             FROM pg_current_snapshot() AS snapshot LEFT JOIN (
                 SELECT keyword_id, guild_id, array_agg(channel_id) AS channels, array_agg(coalesce(author_id, 0)) AS authors
                 FROM keyword_changes WHERE \(PreparedQuery.isCommitted(since: "$1")) GROUP BY 1, 2) c ON true

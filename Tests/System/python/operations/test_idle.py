@@ -75,7 +75,7 @@ def test_plain_messages_wake_few_jobs_and_hide_no_commit(own_cluster):
 
     def jobs_sleep():
         statements, _ = observe(cluster.home / "postgres", cluster.database)
-        return statements["search.write"] and not any(name.endswith(".takeDue") for name in statements)
+        return statements["search.write"] and not any(name.endswith((".takeDue", "keywordHits.changes")) for name in statements)
 
     with ThreadPoolExecutor(1) as pool:
         chatting = pool.submit(chat)

@@ -19,16 +19,22 @@ actor KeywordAnnouncer {
     private let services: Services
     private let hits: KeywordHits
     private let connectedUsers: PruneFeature.ConnectedUsers
+    private let commits: DatabaseChanges
     private var snapshot: String?
+    /// The count of `commits` at which nobody had a keyword. Messages cannot change that, so they then cost no query.
+    private var unusedAt: UInt64?
 
-    init(services: Services, hits: KeywordHits, connectedUsers: @escaping PruneFeature.ConnectedUsers) {
-        (self.services, self.hits, self.connectedUsers) = (services, hits, connectedUsers)
+    init(services: Services, database: Database, connectedUsers: @escaping PruneFeature.ConnectedUsers) {
+        (self.services, self.connectedUsers) = (services, connectedUsers)
+        (hits, commits) = (KeywordHits(database), database.changes.withoutRoutine)
     }
 
     func round() async throws {
-        let (changes, next) = try await hits.changes(since: snapshot)
+        let count = commits.count
+        guard count != unusedAt else { return }
+        let (changes, next, isInUse) = try await hits.changes(since: snapshot)
         let connected = changes.isEmpty ? [] : try await connected()
-        snapshot = next
+        (snapshot, unusedAt) = (next, isInUse ? nil : count)
         var places: [UserID: Set<Place>] = [:]
         for change in changes {
             for user in change.holders where connected.contains(user) {

@@ -12,7 +12,7 @@ public struct KeywordFeature: Feature {
 
     public init(services: Services, database: Database, connectedUsers: @escaping PruneFeature.ConnectedUsers) {
         (self.services, self.database, hits) = (services, database, KeywordHits(database))
-        announcer = KeywordAnnouncer(services: services, hits: hits, connectedUsers: connectedUsers)
+        announcer = KeywordAnnouncer(services: services, database: database, connectedUsers: connectedUsers)
     }
 
     public var jobs: [Job] {
