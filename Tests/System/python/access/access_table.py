@@ -1,6 +1,6 @@
 """Who may use each opcode, and who gets each event. The routes have their entries beside their features' tests."""
 from entries import Try, of_route
-from entries.places import CHANNELS, CHATS, GROUP, GUILD, HISTORY, STAFF, STAGE, VIEW, VOICE, WRITE
+from entries.places import CHANNELS, CHATS, GROUP, GUILD, HISTORY, STAFF, STAGE, TEXT, VIEW, VOICE, WRITE
 from entries.samples import SAY
 from entries.table import ENTRIES
 
@@ -21,7 +21,7 @@ OPCODES = {
 TRIES = sorted([*(one for number, tries in OPCODES.items() for one in of_route(number, tries)),
                 *(one for entry in ENTRIES.values() if isinstance(entry.access, list) for one in entry.access)], key=lambda one: one.turn)
 
-# What each event needs in the places whose ids it holds. One of the tries, or Scene.cause_events, must cause it.
+# What each event needs in the places whose ids it holds, or in all of them if it has no data. One of the tries, or Scene.cause_events, must cause it.
 EVENTS = [
     ([GUILD], VIEW, """GUILD_CREATE GUILD_UPDATE GUILD_DELETE GUILD_ROLE_CREATE GUILD_ROLE_UPDATE GUILD_ROLE_DELETE GUILD_MEMBER_ADD
         GUILD_MEMBER_UPDATE GUILD_MEMBER_REMOVE GUILD_MEMBERS_CHUNK GUILD_BAN_ADD GUILD_BAN_REMOVE GUILD_EMOJIS_UPDATE PRESENCE_UPDATE
@@ -40,6 +40,7 @@ EVENTS = [
         GUILD_SCHEDULED_EVENT_USER_ADD GUILD_SCHEDULED_EVENT_USER_REMOVE"""),
     ([GUILD], STAFF, "GUILD_JOIN_REQUEST_CREATE GUILD_JOIN_REQUEST_UPDATE GUILD_JOIN_REQUEST_DELETE GUILD_SAFETY_UPDATE"),
     ([GUILD], STAFF, "GUILD_UNDO_UPDATE GUILD_DELETED_ITEMS_UPDATE GUILD_SUSPENSIONS_UPDATE"),
+    ([TEXT], HISTORY, "KEYWORD_HITS_UPDATE"),
     ([GUILD, *CHANNELS], {"block"}, "READ_RECEIPT"),
     ([GUILD, *CHANNELS], STAFF, "INVITE_CREATE INVITE_DELETE"),
 ]
@@ -71,7 +72,6 @@ EXEMPT = {
     "It is ignored.": "op:13 op:37 op:41",
     "test_access.py opens and resumes a session after each loss.": "op:2 op:6 READY RESUMED",
     "It needs a node's death. test_rollback.py tries it with a member who may not view the channel.": "CHANNEL_ROLLBACK",
-    "It has no data. test_keywords.py tries who gets it.": "KEYWORD_HITS_UPDATE",
     "It is itself the news of a block. test_same_state.py tries who gets it.": "READ_RECEIPTS_UPDATE",
     "Scene.watch sends it before and after each loss.": "op:14 op:102",
 }

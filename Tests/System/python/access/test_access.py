@@ -18,7 +18,7 @@ from entries import AFTER_EVENTS
 from entries.places import ANYWHERE, CHATS, DM, FORUM, GROUP, GUILD, GUILD_CHATS, HISTORY, LOSSES, POST, STAGE, TEXT, THREAD, VIEW, VOICE
 from entries.reasons import ADMINISTRATORS
 from entries.table import ENTRIES, check_entries, operations_of
-from harness.client import TIMEOUT, TRANSPORT, Client
+from harness.client import TIMEOUT, TRANSPORT, Client, until
 from harness.conversations import befriend
 from harness.dashboard import Dashboard
 from harness.visitor import Visitor, public_pages
@@ -81,12 +81,14 @@ class Run:
         self.losers = [one for one in scene.members.values() if one.loss != KEEPER]
         requests = [Request(scene, entry, place, member) for entry in TRIES for place in entry.places for member in scene.members_of(place)]
         self.visit()
+        self.choose_keyword()
         scene.add_crowd()
         scene.connect()
         self.lose_access_while_away()
         sessions = self.sessions_from_now_on()
         self.try_without_access([one for one in requests if one.loss != KEEPER])
         self.try_files()
+        self.try_keyword()
         kept = [one for one in requests if one.loss == KEEPER]
         self.try_kept_messages([one for one in kept if one.entry.turn != AFTER_EVENTS])
         scene.cause_events()
@@ -127,6 +129,23 @@ class Run:
                                    if secret in self.seen_by_visitor and (place, need) != (GUILD, frozenset(VIEW))]
         for channel in forum, news:
             owner.delete(f"/channels/{channel}")
+
+    def choose_keyword(self):
+        scene = self.scene
+        for member in scene.members.values():
+            member.patch("/users/@me/settings", {"notification_keywords": ["plywood"]})
+        self.hits = [(place, scene.owner.send(scene.channels[place], f"plywood {scene.secret(place, HISTORY)}")["id"]) for place in GUILD_CHATS]
+
+    def try_keyword(self):
+        """The hits from before and after the loss are listed for exactly those who may read them. Their ids are what must not leak."""
+        scene, keeper = self.scene, self.scene.members[KEEPER]
+        self.hits += [(place, scene.owner.send(scene.channels[place], "plywood")["id"]) for place in GUILD_CHATS]
+        until(lambda: sum(len(one["message_ids"]) for one in keeper.get("/users/@me/keyword-hits")) == len(self.hits))
+        for member in (one for one in scene.members.values() if one.loss != "deleted account"):
+            for path in "/users/@me/keyword-hits", "/users/@me/mentions?everyone=false":
+                text = json.dumps(member.get(path))
+                self.faults["keywords"] += [f"{member.loss}: {path} {'shows' if id in text else 'lacks'} a hit of the {place.name}"
+                                            for place, id in self.hits if (id in text) == (member.loss in place.lost_by(HISTORY))]
 
     def lose_access_while_away(self):
         """Each member has a second session, which is cut before the loss and resumed after it."""
@@ -292,7 +311,7 @@ class Run:
                 name, text = frame.get("t"), json.dumps(frame)
                 places, need = EVENT_NEEDS.get(name, ([], VIEW))
                 for place in places:
-                    if ids[place] in text and member.loss in place.lost_by(need):
+                    if (ids[place] in text or not frame["d"]) and member.loss in place.lost_by(need):
                         self.faults["events", member.loss].append(f"{name} of the {place.name}")
                 self.check_secrets(member.loss, text, name or f"op {frame['op']}")
 
@@ -334,6 +353,10 @@ def test_refused_requests_change_nothing(run):
 @pytest.mark.parametrize("subject", ["refusals", "secrets", "events", "files"])
 def test_after_a_loss(run, subject, loss):
     assert_none(run.faults[subject, loss])
+
+
+def test_keywords_match_only_what_one_may_read(run):
+    assert_none(run.faults["keywords"])
 
 
 def test_a_kept_message_is_gone_from_every_route(run):

@@ -1,6 +1,6 @@
 """The routes of read states, the inbox, scheduled messages and push."""
 from driver.world import ANY_CHAT
-from entries import NO_BODY, Op, Read, Skip, Try, route
+from entries import NO_BODY, Op, Read, Try, route
 from entries.draws import TOMORROW, key, message
 from entries.places import ANYWHERE, CHATS, HISTORY, VIEW, WRITE
 from entries.reasons import CHANGES_NOTHING, CREDENTIAL, OWN_ACCOUNT
@@ -46,8 +46,7 @@ route("PATCH /users/@me/scheduled-messages/{scheduled}",
 route("DELETE /users/@me/scheduled-messages/{scheduled}", access=OWN_ACCOUNT, cost=NO_BODY, driver=Op(1, "scheduled", "author", ends=True))
 route("GET /users/@me/scheduled-messages", access=OWN_ACCOUNT, cost=NO_BODY, driver=Read("person"))
 route("GET /users/@me/mentions", access=Try(ANYWHERE, VIEW), cost=NO_BODY, driver=Read("person"))
-route("GET /users/@me/keyword-hits", access=Skip("It holds only ids. test_keywords.py tries it after each kind of loss."),
-      cost=NO_BODY, driver=Read("person"))
+route("GET /users/@me/keyword-hits", access=Try(ANYWHERE, VIEW), cost=NO_BODY, driver=Read("person"))
 route("DELETE /users/@me/mentions/{message}", access=OWN_ACCOUNT, cost=NO_BODY, driver=Op(1, "message", "member"))
 route("GET /users/@me/push", access=OWN_ACCOUNT, cost=NO_BODY, driver=Read("person"))
 route("PUT /users/@me/push", access=OWN_ACCOUNT, cost=lambda w: w.subscription(), driver=CREDENTIAL)
