@@ -62,8 +62,8 @@ struct GuildPurge: Sendable {
         let isKept = state.threads[id] == nil
         // An earlier ban has left it standing for the replies that have gone now.
         let isLeftOver = thread.name == GuildThreads.deletedTitle && thread.ownerID.flatMap { state.bans[$0] } != nil
-        // A post is as old as its first message, whose id it has.
-        let start = details.post == nil ? details.createdAt : id.timestamp
+        // A post is as old as its first message, which has its id. A moved message is older than that.
+        let start = details.post == nil ? details.createdAt : min(id.timestamp, details.createdAt)
         if details.messageCount == 0, isLeftOver || covers(thread.ownerID, at: start) {
             // An undo has an item for each thread that is no post.
             guard !purge.keeping.isUndo || details.post != nil else { return [] }

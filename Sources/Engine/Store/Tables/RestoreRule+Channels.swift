@@ -113,6 +113,13 @@ extension RestoreRule {
                 "messages", ["channel_id", "id"],
                 where: "id <= (SELECT last_message_id FROM channel_floors f WHERE f.channel_id = messages.channel_id)",
                 as: "old_messages"),
+            Copy(
+                "messages", ["id", "edited_at", "content", "extras"],
+                where: "id = channel_id AND flags & \(MessageLimits.movedFlag) <> 0 AND deleted_at IS NULL",
+                as: "moved_messages"),
+            Copy(
+                "audit_entries", ["body"], where: #"action = 111 AND position('"message_id":' IN body::text) > 0"#,
+                as: "message_moves"),
         ],
         [
             // A deleted message's row is purged in time, which raises its channel's floor. Before that time, a row can only be lost by damage.
@@ -123,6 +130,17 @@ extension RestoreRule {
                 WHERE (SELECT backup_at FROM restore_times) < now() - interval '\(Maintenance.logSeconds) seconds'
                     AND t.id <= f.last_message_id AND \(Scope.all([.channel, .made(withID: "t.id")]))
                     AND NOT EXISTS (SELECT FROM newer_old_messages o WHERE (o.channel_id, o.id) = (t.channel_id, t.id))
+                """),
+            // A move into a forum deletes the original, and the backup lacks the post. So the original stays, with the post's text.
+            .tidy(
+                """
+                UPDATE newer_messages n SET deleted_at = NULL, edited_at = f.edited_at, content = f.content,
+                    mention_everyone = m.mention_everyone, mentions = m.mentions, mention_roles = m.mention_roles,
+                    extras = CASE WHEN NOT EXISTS (SELECT filename FROM files_of_message(m.extras)
+                        EXCEPT SELECT filename FROM files_of_message(f.extras)) THEN m.extras END
+                FROM newer_message_moves a, newer_moved_messages f, newer_channels post, messages m
+                WHERE \(isSame) AND n.id = substring(a.body::text FROM '"message_id":"([0-9]+)"')::bigint
+                    AND f.id = substring(a.body::text FROM '"target_id":"([0-9]+)"')::bigint AND post.id = f.id AND post.deleted_at IS NULL
                 """),
             .tidy(
                 """

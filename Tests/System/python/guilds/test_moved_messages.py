@@ -148,7 +148,7 @@ def test_an_undo_takes_the_post_to_the_channel_without_its_title(desk, person):
     reply = outsider.send(post, "Interesting")
     assert [(item["type"], item["outcome"]) for item in undo(desk.owner, desk.guild, **selection)] == [("thread", "undone")]
     thread = desk.member.get(f"/channels/{post}")
-    assert (thread["parent_id"], thread["name"], posts(desk)) == (desk.channel, "[deleted]", [])
+    assert (thread["parent_id"], thread["name"], posts(desk)) == (desk.channel, "Moved message", [])
     assert [one["content"] for one in desk.member.get(f"/channels/{post}/messages")] == [reply["content"], "Only for us"]
     assert outsider.refusal("GET", f"/channels/{post}/messages") == (403, 50001)
 

@@ -21,10 +21,9 @@ extension ChannelActor {
             await settle()
             post = try await withMessage(id) { channel, _, message in
                 try channel.check(Self.moveRight(of: command.caller))
-                guard message.flags & ThreadDetails.starterFlag == 0, channel.home?.state?.threads[id] == nil else {
-                    throw APIError.threadExists
+                guard message.canBeMoved, try await !channel.hasRestorableFiles(message) else {
+                    throw APIError.cannotBeMoved
                 }
-                guard message.canBeMoved else { throw APIError.cannotBeMoved }
                 // Its author has changed the files since they were copied.
                 guard message.attachments.map(\.id) == files, copies.count == files.count else {
                     throw APIError.notCommitted
@@ -39,15 +38,24 @@ extension ChannelActor {
         return .created { post.write(to: &$0, reader: command.caller.userID) }
     }
 
+    /// Files that a new retention has removed can return only to the message that had them.
+    private func hasRestorableFiles(_ message: Message) async throws(APIError) -> Bool {
+        guard message.flags & Retention.filesExpiredFlag != 0 else { return false }
+        do { return try await KeptMessages(services.database).holds(message.id, in: channelID) } catch {
+            throw .notCommitted
+        }
+    }
+
     /// Deletes the original, and commits the post's statements with that.
     /// - Throws: `Overtaken` if it has changed since the move was planned.
     func removeOriginal(of move: MessageMove, with arrival: [Statement]) async throws {
         let (message, caller) = (move.original, move.command.caller)
         try await record(
-            .messageDelete, about: message.id, by: Self.moveRight(of: caller),
+            .messageDelete, about: message.id, by: nil,
             provided: {
                 guard active[message.id]?.message == message else { throw Overtaken() }
-                // A stolen account empties a channel this way too.
+                try check(Self.moveRight(of: caller))
+                // A stolen account empties a channel this way too. The hold that this may cause stops only the next move.
                 if caller.userID != message.authorID { home?.count(deletedMessages: 1, at: move.first.id, by: caller) }
             },
             makeBody: { self.body.messageDelete(message.id, sequence: $0) },
@@ -66,6 +74,8 @@ extension ChannelActor {
     ) async throws {
         guard let mover = conversation.participant(userID) else { return }
         let author = authorID.flatMap { conversation.participant($0)?.user }
+        // A post can move while it is archived.
+        home?.willLog(in: channelID)
         try await storeNotice(kind, by: mover, mentions: author.map { [$0] } ?? [], key: key) { notice in
             notice.reference = MessageReference(channelID: other, messageID: MessageID(0), guildID: notice.guildID)
         }

@@ -24,6 +24,10 @@ extension GuildState {
             planning)
         let checked = try ThreadMove(ofMessageIn: source, as: first.id, request, &self)
         guard let forumID = checked.moved.parentID else { throw .unknownChannel }
+        // A thread that has just been started has not flagged its message yet.
+        guard move.original.flags & ThreadDetails.starterFlag == 0, threads[move.original.id] == nil else {
+            throw .threadExists
+        }
         var needed = first.permissionsToBorrow()
         if !first.attachments.isEmpty { needed.insert(.attachFiles) }
         if first.embeds != [] { needed.insert(.embedLinks) }
@@ -62,6 +66,9 @@ extension GuildState {
 /// The audit entry of a moved message. It reads like the move of a thread, so an undo takes the post to the message's channel,
 /// with all that has been written in it.
 private struct MovedMessage: SubjectChange {
+    /// What an undo makes of the moderator's title. The author's words would outlive an edit in the audit log.
+    private static let formerTitle: JSON = "Moved message"
+
     let original: Message
     let post: Channel
 
@@ -70,8 +77,8 @@ private struct MovedMessage: SubjectChange {
     func statements(_ state: GuildState) -> [Statement] { [] }
 
     func deeds(of operation: GuildOperation, _ state: GuildState) -> [Deed] {
-        let changes = AuditEntry.changes(
-            from: ["parent_id": JSON(original.channelID)], to: post.auditedObject, keys: ["name", "parent_id"])
+        let former: JSON = ["name": Self.formerTitle, "parent_id": JSON(original.channelID)]
+        let changes = AuditEntry.changes(from: former, to: post.auditedObject, keys: ["name", "parent_id"])
         let options: JSON = ["channel_id": JSON(original.channelID), "message_id": JSON(original.id)]
         return [Deed(action: .threadUpdate, target: post.id, changes: changes, options: options)]
     }

@@ -42,10 +42,6 @@ extension UndoPlanner {
             $0 != "publication" || wasPublished == false
         }
         fields = try withoutOpenings(fields, of: channel)
-        // The post of a moved message had no title before.
-        if fields["name"] == .some(.null) {
-            fields = fields.overlaid(with: ["name": .string(GuildThreads.deletedTitle)])
-        }
         result.name = fields["name"]?.stringValue ?? channel.name
         if channel.kind.isThread { return try update(thread: channel, fields) }
         try update(.updateChannel(id), fields.without(["retention", "publication"]))
