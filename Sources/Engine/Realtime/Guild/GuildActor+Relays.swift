@@ -51,6 +51,8 @@ extension GuildActor {
         for channelID in channels {
             guard let correction = await correction(of: channelID, shown: view.heads[channelID]) else { return nil }
             corrections.append(correction)
+            // POST_STATE_UPDATE is in no log, so the relay may have missed one, or shown one whose message is retracted.
+            if home.isCurrent { home.announceState(of: channelID) }
         }
         return corrections
     }

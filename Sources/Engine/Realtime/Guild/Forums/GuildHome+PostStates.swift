@@ -44,6 +44,11 @@ extension GuildHome {
     private func set(awaitsAuthor: Bool, of id: ChannelID) {
         guard state?.threads[id]?.post?.awaitsAuthor == !awaitsAuthor else { return }
         state?.threads.modify(id) { $0.post?.awaitsAuthor = awaitsAuthor }
+        announceState(of: id)
+    }
+
+    /// Tells clients the state of an open post. It does nothing for any other channel.
+    func announceState(of id: ChannelID) {
         guard let thread = state?.threads[id], let post = thread.post, post.state.isOpen,
             let audience = state?.audience(of: id), loop.services.database.version.allows(.seven)
         else { return }
