@@ -147,7 +147,6 @@ extension GuildState {
             }
             channel.post = isPost ? channel.post ?? PostDetails() : nil
             channel.post?.isPinned = false
-            channel.post?.answerID = nil
             let isFull =
                 isPost ? counts.activePosts >= GuildLimits.activePosts : counts.active >= GuildLimits.activeThreads
             if isFull { channel.thread?.isArchived = true }

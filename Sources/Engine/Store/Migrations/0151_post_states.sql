@@ -23,6 +23,7 @@ RETURNS integer LANGUAGE sql IMMUTABLE AS $$
 $$;
 
 -- A message writes nothing to `posts`. Its column is renewed when the post is unloaded, and no message changes after that.
+-- An imported post is unloaded from the start, and is marked once more after its messages have come.
 CREATE FUNCTION store_awaits_author() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     UPDATE posts SET awaits_author = awaits_author IS NOT TRUE
@@ -30,7 +31,7 @@ BEGIN
     RETURN NULL;
 END $$;
 CREATE TRIGGER post_unloaded AFTER UPDATE OF is_unloaded ON channels FOR EACH ROW
-    WHEN (NEW.is_unloaded AND NOT OLD.is_unloaded AND NEW.kind = 11) EXECUTE FUNCTION store_awaits_author();
+    WHEN (NEW.is_unloaded AND NEW.kind = 11) EXECUTE FUNCTION store_awaits_author();
 
 -- Archived posts have been shown as closed so far. Only those of the last week are taken to be still open.
 UPDATE posts p SET is_closed = true FROM threads t

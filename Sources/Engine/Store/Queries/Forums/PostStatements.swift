@@ -2,7 +2,8 @@ import FluxCore
 
 /// The writes of posts beyond those of threads, through the lane of the guild's slot.
 extension Statement {
-    /// Stores a post's details, after `putThread`. An answer that has been deleted is not stored.
+    /// Stores a post's details, after `putThread`. An answer that has been deleted is not stored, but one that an import has yet
+    /// to bring is. It also stores who wrote last, because an unloaded post may return to the queue without being loaded.
     package static func putPost(_ post: Channel) -> Statement {
         let archivedAt = post.thread.flatMap { $0.isArchived ? $0.changedAt : nil }
         return Statement(
@@ -54,9 +55,12 @@ extension Statement {
             "posts.put",
             """
             INSERT INTO posts (id, forum_id, last_message_id, answer_id, archived_at, is_pinned, tags, is_closed, duplicate_of)
-            VALUES ($1, $2, $3, (SELECT id FROM messages WHERE channel_id = $1 AND id = $4 AND deleted_seq IS NULL), $5, $6, $7, $8, $9)
+            VALUES ($1, $2, $3,
+                (SELECT $4 WHERE NOT EXISTS (SELECT FROM messages WHERE channel_id = $1 AND id = $4 AND deleted_seq IS NOT NULL)),
+                $5, $6, $7, $8, $9)
             ON CONFLICT (id) DO UPDATE SET last_message_id = $3, answer_id = excluded.answer_id, archived_at = $5,
-                is_pinned = $6, tags = $7, is_closed = $8, duplicate_of = $9
+                is_pinned = $6, tags = $7, is_closed = $8, duplicate_of = $9,
+                awaits_author = awaits_author($1, (SELECT owner_id FROM channels WHERE id = $1), \(Int64.max))
             """, [.int8, .int8, .int8, .int8, .timestamptz, .bool, .int8Array, .bool, .int8])
 
         static let renew = PreparedQuery(
