@@ -273,6 +273,7 @@ def test_a_queue_is_worked_through_by_keyboard(club):
     ada.reload()
     expect(ada.get_by_label("Show")).to_have_value("unanswered")
     expect(titles(ada)).to_have_count(7)
+    expect(ada.get_by_role("option", name="Unanswered (7)")).to_be_attached()
     press(ada, "Gear")
     expect(card(ada, "Question 4")).to_be_in_viewport(ratio=1)
     expect(ada.get_by_role("complementary", name="Members")).to_have_count(0)

@@ -20,7 +20,7 @@ package struct PostQuery: Sendable {
     package var needsAllTags = false
     package var isArchived: Bool?
     package var isAnswered: Bool?
-    /// Any of these. Empty for all.
+    /// Any of these. Empty for all. A pinned post is no question, so the open states leave it out.
     package var states: [PostState] = []
     package var following: (user: UserID, isFollowed: Bool)?
     /// All bounds are exclusive.
@@ -35,6 +35,12 @@ package struct PostQuery: Sendable {
     package var limit = 25
 
     package init(forum: ChannelID, guild: GuildID) { (self.forum, self.guild) = (forum, guild) }
+
+    /// The parameters $3 and $4 of `PostSearch.hasTags`.
+    fileprivate var tagValues: [SQLValue] {
+        let wanted: SQLValue = tags.isEmpty ? .null : .ids(tags)
+        return needsAllTags ? [wanted, .null] : [.null, wanted]
+    }
 }
 
 /// Lists, filters and searches a forum's posts. The caller has checked who may read them.
@@ -75,12 +81,11 @@ package struct PostSearch: Sendable {
             Self.order(of: query, hasWords: terms != nil) == .activity
             ? try await database.run(Statement(Self.newestQuery, [.id(query.guild), .id(query.forum)])).first : nil
         let outdated = query.states.contains(where: \.isOpen) ? try await outdatedPosts(of: query) : []
-        let tags: SQLValue = query.tags.isEmpty ? .null : .ids(query.tags)
+        let tags = query.tagValues
         let statement = Statement(
             Self.listing(query, hasWords: terms != nil),
             [
-                .id(query.guild), .id(query.forum), query.needsAllTags ? tags : .null,
-                query.needsAllTags ? .null : tags,
+                .id(query.guild), .id(query.forum), tags[0], tags[1],
                 (query.order == .archiving ? true : query.isArchived).map(SQLValue.bool) ?? .null,
                 query.isAnswered.map(SQLValue.bool) ?? .null, .id(query.after), .id(query.before),
                 .timestamp(query.archivedBefore), .int(query.offset), .int(query.limit + 1), .text(terms),
@@ -95,10 +100,10 @@ package struct PostSearch: Sendable {
         return Hits(page: Array(ids.prefix(query.limit)), total: try row.integer(0), hasMore: ids.count > query.limit)
     }
 
-    /// How many posts of the query's forum have each state, up to `stateCountLimit`.
+    /// How many posts with the query's forum and tags have each state, up to `stateCountLimit`.
     package func counts(_ query: PostQuery) async throws(StoreError) -> [PostState: Int] {
         let outdated = try await outdatedPosts(of: query)
-        let statement = Statement(Self.countsQuery, [.id(query.forum), .ids(outdated)])
+        let statement = Statement(Self.countsQuery, [.id(query.forum), .ids(outdated)] + query.tagValues)
         let row = try await database.transaction([Statement(MessageSearch.settings), statement])[1].first
         var counts: [PostState: Int] = [:]
         for state in PostState.allCases { counts[state] = try row?.integer(.position(state.rawValue)) }
@@ -163,8 +168,13 @@ package struct PostSearch: Sendable {
 
     /// Whether a post's state meets a condition. The two open states are 0 and 1.
     private static func hasState(_ condition: String, outdated: String) -> String {
-        "(\(state) \(condition) AND id <> ALL (\(outdated)) OR id = ANY (\(outdated)) AND 1 - \(state) \(condition))"
+        """
+        (\(state) \(condition) AND id <> ALL (\(outdated)) OR id = ANY (\(outdated)) AND 1 - \(state) \(condition))
+        AND (NOT is_pinned OR \(state) > 1)
+        """
     }
+
+    private static let hasTags = "($3 IS NULL OR tags @> $3) AND ($4 IS NULL OR tags && $4)"
 
     private static let countsQuery = PreparedQuery(
         "postSearch.counts",
@@ -172,10 +182,10 @@ package struct PostSearch: Sendable {
             + PostState.allCases.map { wanted in
                 """
                 (SELECT count(*) FROM (
-                    SELECT FROM posts WHERE forum_id = $1 AND \(hasState("= \(wanted.rawValue)", outdated: "$2"))
+                    SELECT FROM posts WHERE forum_id = $1 AND \(hasTags) AND \(hasState("= \(wanted.rawValue)", outdated: "$2"))
                     LIMIT \(stateCountLimit)) counted)
                 """
-            }.joined(separator: ", "), [.int8, .int8Array])
+            }.joined(separator: ", "), [.int8, .int8Array, .int8Array, .int8Array])
 
     private static func order(of query: PostQuery, hasWords: Bool) -> PostQuery.Order {
         query.order == .relevance && !hasWords ? .activity : query.order
@@ -204,7 +214,7 @@ package struct PostSearch: Sendable {
             WITH loaded AS MATERIALIZED (\(loaded)), hits AS \(hasWords ? "" : "NOT") MATERIALIZED (
                 SELECT p.id, \(hasWords || order == .archiving ? "false" : "p.is_pinned") AS is_first, \(key) AS key FROM posts p
                 \(hasWords ? "JOIN search_posts s ON s.post_id = p.id AND s.terms @@ $12::tsquery" : "")
-                WHERE p.forum_id = $2 AND ($3 IS NULL OR p.tags @> $3) AND ($4 IS NULL OR p.tags && $4)
+                WHERE p.forum_id = $2 AND \(hasTags)
                     AND CASE $5 WHEN true THEN p.archived_at IS NOT NULL WHEN false THEN p.archived_at IS NULL ELSE true END
                     AND CASE $6 WHEN true THEN p.answer_id IS NOT NULL WHEN false THEN p.answer_id IS NULL ELSE true END
                     AND ($7 IS NULL OR p.id > $7) AND ($8 IS NULL OR p.id < $8) AND ($9 IS NULL OR p.archived_at < $9)

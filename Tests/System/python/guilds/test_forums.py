@@ -13,9 +13,10 @@ from harness.client import Client, until
 from harness.machine import sql
 from harness.moving import bring, flux
 from harness.operating import admin
-from harness.permissions import SEND_IN_THREADS
+from harness.permissions import MANAGE_THREADS, SEND_IN_THREADS
 from harness.pictures import PNG
 from harness.threads import ids, listen
+from harness.undo import since_now, undo
 from mocks.discord_export import author, channel, message, snowflake, write
 
 REQUIRE_TAG, PINNED = 1 << 4, 1 << 1
@@ -226,6 +227,49 @@ def test_a_state_follows_the_last_writer(help_):
     assert "state" in refused_fields(member, "GET", f"{help_.threads}/search?state=open")
 
 
+def test_counts_follow_the_tags_and_leave_out_pinned_posts(help_):
+    owner, member = help_.owner, help_.member
+    bug, both = (post(member, help_.forum, applied_tags=tags) for tags in ([help_.bug], [help_.bug, help_.idea]))
+    owner.patch(f"/channels/{post(owner, help_.forum, 'Read this first')}", {"flags": PINNED})
+    tags = f"tag={help_.bug},{help_.idea}"
+    for query, wanted in ("", [both, bug]), (tags, [both, bug]), (f"{tags}&tag_setting=match_all", [both]):
+        assert listed(member, help_.forum, f"state=needs_reply&{query}") == wanted
+        assert member.get(f"{help_.threads}/counts?{query}")["needs_reply"] == len(wanted)
+
+
+def test_an_undo_and_a_restore_bring_states_back(help_):
+    owner, member = help_.owner, help_.member
+    posts = closed, idle, duplicate, reopened, deleted, emptied = [post(owner, help_.forum) for _ in range(6)]
+    replies = {one: member.send(one, "Which version?")["id"] for one in (idle, emptied)}
+    owner.patch(f"/channels/{idle}", {"archived": True, "closed": False})
+    owner.patch(f"/channels/{reopened}", {"archived": True})
+    owner.patch(f"/channels/{deleted}", {"archived": True, "duplicate_of": closed})
+    role = owner.post(f"/guilds/{help_.guild}/roles", {"permissions": str(MANAGE_THREADS)})["id"]
+    owner.put(f"/guilds/{help_.guild}/members/{member.id}/roles/{role}")
+
+    def states():
+        read = [owner.get(f"/channels/{one}")["state"] for one in posts]
+        return [state if one in listed(owner, help_.forum, f"state={state}") else None for one, state in zip(posts, read)]
+
+    before = ["needs_reply", "waiting", "needs_reply", "closed", "duplicate", "waiting"]
+    assert states() == before
+    selection = since_now(member)
+    for one, change in (closed, {"archived": True}), (idle, {"closed": True}), (duplicate, {"duplicate_of": idle}), (reopened, {"archived": False}):
+        member.patch(f"/channels/{one}", change)
+    assert states()[:4] == ["closed", "closed", "duplicate", "needs_reply"]
+    member.delete(f"/channels/{deleted}")
+    undo(owner, help_.guild, **selection)
+    assert states() == before
+
+    gateway, _ = listen(owner, help_.guild)
+    selection = since_now(owner)
+    owner.delete(f"/channels/{emptied}/messages/{replies[emptied]}")
+    gateway.expect("POST_STATE_UPDATE", id=emptied, state="needs_reply")
+    undo(owner, help_.guild, **selection)
+    gateway.expect("POST_STATE_UPDATE", id=emptied, state="waiting")
+    assert states() == before
+
+
 def test_a_duplicate_names_a_post_that_its_closer_may_read(help_):
     owner, member = help_.owner, help_.member
     hidden = make_forum(owner, help_.guild, permission_overwrites=[{"id": help_.guild, "type": 0, "deny": str(1 << 10)}])["id"]
@@ -384,6 +428,12 @@ def test_import_from_discord_and_export(own_cluster, tmp_path):
 
     assert shown(heir) == shown(owner)
     assert heir.get(f"/channels/{forum}/threads/counts") == {"needs_reply": 0, "waiting": 1, "answered": 1, "duplicate": 1, "closed": 0}
+
+    later = post(owner, forum, applied_tags=[tags[0]["id"]])
+    answer = owner.put(f"/channels/{later}/answer", {"message_id": owner.send(later, "Reinstall")["id"]})["answer_id"]
+    flux(here, "export", "guild", guild, "--out", tmp_path / "later")
+    bring(there, tmp_path / "later", heir)
+    assert heir.get(f"/channels/{later}")["answer_id"] == answer and later in listed(heir, forum, "state=answered")
 
 
 @pytest.mark.long

@@ -187,7 +187,7 @@ export interface Routes {
   "GET /channels/{}/threads/active": { response: ThreadList };
   "GET /channels/{}/threads/archived/private": { query: { before?: string; limit?: number }; response: ThreadList };
   "GET /channels/{}/threads/archived/public": { query: { before?: string; limit?: number }; response: ThreadList };
-  "GET /channels/{}/threads/counts": { response: PostCounts };
+  "GET /channels/{}/threads/counts": { query: { tag?: Snowflake[]; tag_setting?: "match_some" | "match_all" }; response: PostCounts };
   "GET /channels/{}/threads/search": { query: { name?: string; tag?: Snowflake[]; tag_setting?: "match_some" | "match_all"; archived?: boolean; answered?: boolean; state?: Array<"needs_reply" | "waiting" | "answered" | "duplicate" | "closed">; following?: boolean; sort_by?: "last_message_time" | "creation_time" | "archive_time" | "relevance"; sort_order?: "desc" | "asc"; min_id?: Snowflake; max_id?: Snowflake; before?: Snowflake; limit?: number; offset?: number }; response: PostList };
   "GET /channels/{}/threads/similar": { query: { name?: string }; response: PostList };
   "POST /channels/{}/typing": { response: undefined };

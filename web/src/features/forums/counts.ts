@@ -1,10 +1,11 @@
 import { useEffect } from "react";
+import { queryString } from "../../core/api/http";
 import { onEach, subscribe } from "../../core/event-bus";
 import type { Id } from "../../core/model/types";
 import { declareQuery } from "../../core/query/query";
 import { client } from "../../core/start";
 import { useQuery } from "../../ui/query";
-import { type Filter, statesOf } from "./filter";
+import { type Filter, statesOf, tagQueryOf } from "./filter";
 
 const countsQuery = declareQuery("/channels/{}/threads/counts", { isPerView: true });
 
@@ -13,14 +14,15 @@ const limit = 1000;
 /** A message's event runs ahead of its commit, and a busy forum has many. */
 const delayMs = 1000;
 
-/** How many of a forum's posts each choice of the filter has, as a text. Undefined for a choice that is no state. */
-export function useCounts(forum: Id): (status: Filter["status"]) => string | undefined {
-  const { data: counts } = useQuery(countsQuery(forum));
+/** How many posts with the filter's tags each state has, as a text. Undefined for a choice that is no state, and during a search. */
+export function useCounts(forum: Id, filter: Filter): (status: Filter["status"]) => string | undefined {
+  const tags = queryString(tagQueryOf(filter)).slice(1);
+  const { data: counts } = useQuery(countsQuery(forum, tags));
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const outdate = () => {
       timer = undefined;
-      countsQuery(forum).invalidate();
+      countsQuery(forum, tags).invalidate();
     };
     const unsubscribe = subscribe(
       // A post that is moved away names only its new forum, so every post's event counts.
@@ -32,10 +34,10 @@ export function useCounts(forum: Id): (status: Filter["status"]) => string | und
       unsubscribe();
       clearTimeout(timer);
     };
-  }, [forum]);
+  }, [forum, tags]);
   return (status) => {
     const states = statesOf(status);
-    if (!counts || !states) return undefined;
+    if (!counts || !states || filter.text) return undefined;
     const sum = states.reduce((total, state) => total + counts[state], 0);
     return sum < limit ? String(sum) : `${limit - 1}+`;
   };

@@ -33,12 +33,13 @@ test("pinned posts come first, and the list ends where the loaded pages do", () 
   );
 });
 
-test("a closed post and a duplicate are not unanswered, and a change shows before the server's state does", () => {
+test("a closed post, a duplicate and a pinned post are not unanswered, and a change shows before the server's state does", () => {
   const posts = [
     post("1", { state: "needs_reply" }),
     post("2", { state: "waiting" }),
     post("3", { state: "waiting", closed: true }),
     post("4", { state: "closed", closed: true, duplicate_of: "1" }),
+    post("5", { state: "needs_reply", flags: 2 }),
   ];
   const passing = (status: Filter["status"]) =>
     posts.filter((one) => matches(one, { ...everything, status })).map(({ id }) => id);

@@ -27,6 +27,9 @@ export function stateOf({ duplicate_of, answer_id, closed, state }: Channel): Po
 /** Whether a post's state follows from who wrote last. */
 export const isOpen = (post: Channel): boolean => ["needs_reply", "waiting"].includes(stateOf(post));
 
+/** A pinned post is no question, so it is not shown as waiting for anybody. */
+export const isNotice = (post: Channel): boolean => isPinned(post) && isOpen(post);
+
 /** The states that pass a choice, or undefined if all do. */
 export function statesOf(status: Filter["status"]): readonly PostState[] | undefined {
   if (status === "all" || status === "following") return undefined;
@@ -68,12 +71,16 @@ export function restoredFilter(
 export const isNarrowed = ({ text, tags, status }: Filter): boolean =>
   text !== "" || tags.length > 0 || status !== "all";
 
+/** The query of `GET /channels/{forum}/threads/counts`. */
+export const tagQueryOf = ({ tags, matchAll }: Filter) =>
+  ({ tag: tags.join(",") || undefined, tag_setting: matchAll ? "match_all" : "match_some" }) as const;
+
 /** The query of `GET /channels/{forum}/threads/search`. */
-export function queryOf({ text, tags, matchAll, status, byCreation }: Filter) {
+export function queryOf(filter: Filter) {
+  const { text, status, byCreation } = filter;
   return {
     name: text || undefined,
-    tag: tags.join(",") || undefined,
-    tag_setting: matchAll ? "match_all" : "match_some",
+    ...tagQueryOf(filter),
     state: statesOf(status)?.join(),
     following: status === "following" || undefined,
     sort_by: text ? "relevance" : byCreation ? "creation_time" : "last_message_time",
@@ -85,7 +92,8 @@ export function matches(post: Channel, { tags, matchAll, status }: Filter): bool
   const has = (tag: Id) => post.applied_tags?.includes(tag);
   if (tags.length > 0 && !(matchAll ? tags.every(has) : tags.some(has))) return false;
   if (status === "following") return post.member !== undefined;
-  return statesOf(status)?.includes(stateOf(post)) ?? true;
+  const states = statesOf(status);
+  return !states || (states.includes(stateOf(post)) && !isNotice(post));
 }
 
 /**

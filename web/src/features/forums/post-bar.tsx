@@ -29,7 +29,7 @@ export function PostBar({ post }: { post: Channel }) {
     <>
       <Bar post={post} mayClose={may.edit && isOpen(post)} />
       {post.duplicate_of && <Original id={post.duplicate_of} />}
-      {may.moderate && isOpen(post) && (
+      {may.moderate && isOpen(post) && !isPinned(post) && (
         <SimilarQuestions
           key={post.id}
           post={post}

@@ -2,7 +2,7 @@ import { postStrings } from "strings/post";
 import type { Channel } from "../../core/model/types";
 import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
-import { stateOf } from "./filter";
+import { isNotice, stateOf } from "./filter";
 
 const looks = {
   needs_reply: "needs-reply",
@@ -16,6 +16,7 @@ const looks = {
 export function StateLabel({ post }: { post: Channel }) {
   const t = useStrings(postStrings);
   const state = stateOf(post);
+  if (isNotice(post)) return null;
   return (
     <span className={`post-label ${looks[state]}`} title={state === "closed" ? t.closedHint : undefined}>
       {state === "answered" && <Icon name="check" />}

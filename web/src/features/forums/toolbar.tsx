@@ -29,7 +29,7 @@ export function Toolbar({ forum, visit, filter, onWrite }: ToolbarProps) {
   const t = useStrings(forumStrings);
   const search = useStrings(searchStrings);
   const states = useStrings(postStrings);
-  const countOf = useCounts(forum.id);
+  const countOf = useCounts(forum.id, filter);
   const hasDraft = useValue(() => client.drafts.has(visit.forum), [visit]);
   const gallery = useValue(() => isGallery(forum), [forum]);
   const [menuAt, setMenuAt] = useState<Element>();

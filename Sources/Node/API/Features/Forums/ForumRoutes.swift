@@ -45,10 +45,13 @@ public struct ForumRoutes: Sendable {
             return try await respond(PostSearch(search).similar(to: title, in: query.forum), request, coverage)
         }
         Route(
-            .get, "/channels/{channel}/threads/counts", "Count posts by state", access: .user, response: .postCounts,
-            needs: .readMessageHistory, errors: [50024], notes: "It serves only forums. Each count stops at 1,000."
+            .get, "/channels/{channel}/threads/counts", "Count posts by state", access: .user, query: .postTags,
+            response: .postCounts, needs: .readMessageHistory, errors: [50024],
+            notes: "It serves only forums. Each count stops at 1,000."
         ) { request in
-            let counts = try await PostSearch(database).counts(readableForum(request))
+            var query = try await readableForum(request)
+            try query.readTags(request.query)
+            let counts = try await PostSearch(database).counts(query)
             // The caller may have lost the forum meanwhile (I7).
             _ = try await readableForum(request)
             var object = JSONObject()

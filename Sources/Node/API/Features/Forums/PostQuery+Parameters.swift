@@ -2,9 +2,7 @@ import FluxCore
 import FluxStore
 
 extension PostQuery {
-    /// Reads the parameters of docs/api/forums.md. A wrong one is 400/50035 under its name.
-    mutating func read(_ query: QueryParameters, of caller: UserID) throws(APIError) {
-        words = try query.postTitle()
+    mutating func readTags(_ query: QueryParameters) throws(APIError) {
         let listed = query.all("tag").flatMap { $0.split(separator: ",") }
         guard listed.count <= ForumSettings.tagLimit else { throw .tooLong("tag", ForumSettings.tagLimit) }
         tags = listed.compactMap { Snowflake(String($0)) }
@@ -12,6 +10,12 @@ extension PostQuery {
             throw .form(["tag"], code: "NUMBER_TYPE_COERCE", message: "Value is not a snowflake.")
         }
         needsAllTags = try query.filterChoices("tag_setting", ["match_some", "match_all"]).first == "match_all"
+    }
+
+    /// Reads the parameters of docs/api/forums.md. A wrong one is 400/50035 under its name.
+    mutating func read(_ query: QueryParameters, of caller: UserID) throws(APIError) {
+        words = try query.postTitle()
+        try readTags(query)
         isArchived = try query.flag("archived")
         isAnswered = try query.flag("answered")
         let names = Set(query.all("state").flatMap { $0.split(separator: ",") }.map(String.init))

@@ -13,6 +13,7 @@ extension Schema {
         .all(
             .threadList,
             ["first_messages": .list(.message), "total_results": .integer, "doing_deep_historical_index?": .bool]))
+    static let postTags: Schema = ["tag?": .list(.id, 0, 20), "tag_setting?": .tagSetting]
     static let postQuery: Schema = [
         "name?": .string(0, 100), "tag?": .list(.id, 0, 20), "tag_setting?": .tagSetting, "archived?": .bool,
         "answered?": .bool, "state?": .list(.postState, 0, 5), "following?": .bool,
