@@ -21,12 +21,4 @@ END $$;
 CREATE TRIGGER thread_end AFTER UPDATE OF is_unloaded ON channels FOR EACH ROW
 WHEN (NEW.is_unloaded <> OLD.is_unloaded AND NEW.kind IN (10, 11, 12)) EXECUTE FUNCTION note_thread_end();
 
-WITH ends AS MATERIALIZED (
-    SELECT t.id, t.changed_at, greatest(t.counted_up_to, (
-        SELECT max(m.id) FROM messages m WHERE m.channel_id = t.id AND m.id > t.counted_up_to
-            AND (m.id >= (SELECT l.complete_below FROM message_span_limit l WHERE l.id)
-                OR m.id <= (SELECT span.last_id FROM message_spans span WHERE span.channel_id = t.id)))) AS last_message_id
-    FROM threads t JOIN channels c USING (id) WHERE c.is_unloaded)
-UPDATE thread_members SET last_message_id = ends.last_message_id, archived_at = ends.changed_at FROM ends WHERE thread_id = ends.id;
-
 CREATE INDEX thread_members_ends ON thread_members (user_id) INCLUDE (thread_id, last_message_id, archived_at);
