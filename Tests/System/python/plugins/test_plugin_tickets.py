@@ -126,3 +126,24 @@ def test_only_who_left_of_their_own_accord_gets_back_in(club, desk, removal):
         club.owner.delete(f"{members}/{club.member.id}")
     assert desk.press(club.member) != desk.ticket and not reads(club.member, desk.ticket)
     assert club.member.refusal("PUT", f"{members}/@me?rejoin=true")[0] == 403
+
+
+@pytest.mark.parametrize("right", ["staff", "moderator"])
+def test_an_unread_archived_ticket_returns_with_the_right_to_read_it(club, desk, person, right):
+    held = desk.staff if right == "staff" else club.owner.post(f"/guilds/{club.guild}/roles", {"permissions": str(1 << 34)})["id"]
+    helper = join(club, person(), held)
+    helper.send(desk.ticket, "Let me see.")
+    until(lambda: helper.request("GET", f"/channels/{desk.ticket}/thread-members/{helper.id}").is_success)
+    last = club.member.send(desk.ticket, "Thank you.")["id"]
+    club.owner.patch(f"/channels/{desk.ticket}", {"archived": True})
+    if right == "moderator":
+        helper.connect(watch=[]).expect("CHANNEL_UNREAD", channel_id=desk.ticket, followed=True)
+    else:
+        assert [one["id"] for one in helper.connect(watch=[]).ready["unread_threads"]] == [desk.ticket]
+
+    club.owner.delete(holding(club, helper, held))
+    session = helper.connect(watch=[])
+    session.expect("CHANNEL_UNREAD", last_message_id=club.owner.send(club.channel, "later")["id"])
+    assert desk.ticket not in str(session.ready) + str(session.passed)
+    club.owner.put(holding(club, helper, held))
+    session.expect("CHANNEL_UNREAD", channel_id=desk.ticket, last_message_id=last, followed=True)

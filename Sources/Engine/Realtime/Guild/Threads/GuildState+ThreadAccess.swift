@@ -98,6 +98,18 @@ extension GuildState {
         let byParent: [ChannelID: ThreadSight]
         /// The bots whose private threads the member reads as staff.
         let staffOf: Set<UserID>
+        let byRole: [ChannelID: ThreadSight]
+    }
+
+    /// A member's sight of the channels in which they may follow a plugin's private thread that only their roles let them read.
+    /// An archived one may be unread, so a change counts even where no thread is active.
+    private mutating func sightsByRole(of userID: UserID, isStaff: Bool) -> [ChannelID: ThreadSight] {
+        guard !pluginRoles.staff.isEmpty, let key = members[userID]?.access,
+            isStaff || accessClass(key).permissions.contains(where: { $0.contains(.manageThreads) })
+        else { return [:] }
+        let texts = channels.values.filter { $0.kind == .text }.map(\.id)
+        return Dictionary(uniqueKeysWithValues: texts.map { ($0, sight(of: userID, under: $0)) })
+            .filter { isStaff || $0.value == .all }
     }
 
     /// The sights of the listeners whom the changes may concern.
@@ -106,7 +118,9 @@ extension GuildState {
         // An undo may bring a thread back, and only then open its channel.
         let receiving = changes.compactMap { $0.restoredChannel?.channel ?? $0.updatedThread }
             .filter(\.kind.isThread).compactMap(\.parentID)
-        guard !threads.active.isEmpty || !restored.isEmpty || !receiving.isEmpty else { return [:] }
+        guard !threads.active.isEmpty || !restored.isEmpty || !receiving.isEmpty || !pluginRoles.staff.isEmpty else {
+            return [:]
+        }
         var users: Set<UserID> = []
         var changedChannels: [Channel] = []
         var concernsAll = !restored.isEmpty
@@ -127,16 +141,18 @@ extension GuildState {
         let listeners = concerned.filter(listens)
         guard !listeners.isEmpty else { return [:] }
         let parents = Set(threads.active.compactMap { threads[$0]?.parentID } + restored + receiving)
-        var known: [AccessKey: [ChannelID: ThreadSight]] = [:]
+        var known: [AccessKey: ThreadSights] = [:]
         var sights: [UserID: ThreadSights] = [:]
         for userID in listeners {
             guard let access = sightKey(of: userID) else { continue }
             if known[access] == nil {
-                known[access] = Dictionary(uniqueKeysWithValues: parents.map { ($0, sight(of: userID, under: $0)) })
+                let staffOf = pluginRoles.bots(staffedBy: cappedRoles(of: access))
+                let byParent = Dictionary(uniqueKeysWithValues: parents.map { ($0, sight(of: userID, under: $0)) })
+                known[access] = ThreadSights(
+                    access: access, byParent: byParent, staffOf: staffOf,
+                    byRole: sightsByRole(of: userID, isStaff: !staffOf.isEmpty))
             }
-            sights[userID] = ThreadSights(
-                access: access, byParent: known[access] ?? [:],
-                staffOf: pluginRoles.bots(staffedBy: cappedRoles(of: access)))
+            sights[userID] = known[access]
         }
         return sights
     }
@@ -161,6 +177,10 @@ extension GuildState {
                     let new = sight(of: userID, under: parentID)
                     let isChanged = new != old || new != .all && restaffed.contains(parentID)
                     if isChanged, new != .nothing { view.parents[parentID] = new }
+                }
+                for (parentID, new) in sightsByRole(of: userID, isStaff: !view.staffOf.isEmpty) where new != .nothing {
+                    let isChanged = new != former.byRole[parentID] || new != .all && view.staffOf != former.staffOf
+                    if isChanged { view.parents[parentID] = new }
                 }
                 views[[former.access, access]] = view
             }

@@ -8,6 +8,8 @@ struct ThreadViewChange {
     var leavers: [UserID]?
     /// Whether the readers may have lost a private thread.
     var mayEndAccess = false
+    /// The channels in which the readers may have gained an archived thread.
+    var parents: [ChannelID] = []
 
     init?(_ event: StreamEvent) {
         guard event.audience.users != nil else { return nil }
@@ -18,6 +20,7 @@ struct ThreadViewChange {
             mayEndAccess = true
             // The search for read marks finds the other public ones.
             let body = event.json
+            parents = body.elements("channel_ids").compactMap(\.snowflakeValue)
             let joined = Set(body.elements("members").compactMap { $0["id"]?.snowflakeValue })
             heads = body.elements("threads").filter {
                 $0["type"]?.intValue == ChannelKind.privateThread.rawValue

@@ -136,6 +136,9 @@ package final class WatchRouter {
         if change.mayEndAccess { guild.doubtThreads() }
         guard change.leavers?.contains(where: { $0 == guild.subscription?.subscriber.userID }) != false else { return }
         for head in change.heads { recounts.request(head, for: guild, checksUnread: true) }
+        guard !change.parents.isEmpty else { return }
+        guild.revealed?.formUnion(change.parents)
+        recounts.search(.marked, for: guild)
     }
 
     // MARK: The list
