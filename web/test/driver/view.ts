@@ -46,7 +46,9 @@ export function view(open: Id | undefined): object {
       // They are only lower bounds while a channel is not watched (protocol 10.7). `badges` and `directOrder` have what follows from them.
       ...["heads", "deletedTails", "threadSizes"],
       // No record and an empty one mean the same. `badges` has marks and counts.
-      ...["readStates", "trackedThreads"],
+      "readStates",
+      // An open tab also has the threads that it has read since. `channels` and `badges` have the unread ones.
+      "trackedThreads",
     ),
     users: Object.fromEntries(knownUsers().map((id) => [id, store.users.peek(id)])),
     relationships: rows(store.relationships, (one) => without(one, "should_notify")),

@@ -414,7 +414,12 @@ function dropLostThreads(store: MemoryStore, guild: Id): void {
   for (const channel of store.channelIds.peek(guild) ?? []) {
     for (const { id, type, member, thread_metadata } of store.threadsOf(channel)) {
       const needsRight = thread_metadata?.archived && !admits(member) && type === ChannelType.privateThread;
-      if (needsRight && !(store.permissions({ channel }) & Permission.manageThreads)) dropChannel(store, id);
+      if (!needsRight || store.permissions({ channel }) & Permission.manageThreads) continue;
+      // `fetchUnreadThreads` asks whether the person is still its staff.
+      if (store.trackedThreads.peek(id) && store.unread({ channel: id }).unread) {
+        unlistThread(store, id);
+        store.channels.delete(id);
+      } else dropChannel(store, id);
     }
   }
 }
@@ -437,7 +442,7 @@ function unlistThread(store: MemoryStore, id: Id): void {
   store.threads.update(store.channels.peek(id)?.parent_id ?? "", (ids) => ids.filter((one) => one !== id));
 }
 
-function dropChannel(store: MemoryStore, id: Id): void {
+export function dropChannel(store: MemoryStore, id: Id): void {
   store.stageTopics.delete(id);
   for (const thread of store.threads.peek(id) ?? []) dropChannel(store, thread);
   unlistThread(store, id);

@@ -6,6 +6,7 @@ import type { GuildCreate, Ready } from "../model/wire";
 import { applyFake } from "../test/events";
 import { MemoryStore } from "./memory-store";
 import { snapshot } from "./snapshot";
+import { fetchUnreadThreads } from "./unread-threads";
 
 const person = (id: string, username: string): User => ({ id, username, global_name: null, avatar: null });
 const me = { ...person("1", "me"), email: null, locale: "en", bio: "" };
@@ -268,6 +269,27 @@ test("an archived ticket goes with a change of roles if its member only followed
   applyFake(store, "THREAD_CREATE", thread("41", { ...archived, member: { flags: 1 << 16 } }));
   applyFake(store, "GUILD_ROLE_UPDATE", { guild_id: "5", role: role("7", 0n) });
   assert.ok(store.channels.get("40") && !store.channels.get("41"));
+});
+
+test("an unread archived ticket outlasts a change of roles only if the server still shows it", async () => {
+  for (const isStaff of [true, false]) {
+    const store = setup();
+    const mention = message("41", { mentions: [me] });
+    const ticket = thread("41", { type: 12, member: { flags: 1 << 16 } });
+    const archived = { ...ticket, last_message_id: mention.id, thread_metadata: { ...details, archived: true } };
+    fetchUnreadThreads(
+      { get: () => (isStaff ? Promise.resolve(archived) : Promise.reject({ status: 403 })) } as never,
+      store,
+    );
+    applyFake(store, "THREAD_CREATE", ticket);
+    applyFake(store, "MESSAGE_CREATE", mention);
+    applyFake(store, "THREAD_UPDATE", archived);
+    applyFake(store, "GUILD_ROLE_UPDATE", { guild_id: "5", role: role("7", 0n) });
+    assert.equal(store.channels.get("41"), undefined);
+    await new Promise((done) => setTimeout(done));
+    assert.deepEqual([store.followedThreads("10").length, store.mentionCount()], isStaff ? [1, 1] : [0, 0]);
+    assert.equal(Boolean(store.readStates.peek("41")), isStaff);
+  }
 });
 
 test("a guild or a call that is sent again loses those who have left", () => {

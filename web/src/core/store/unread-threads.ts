@@ -1,6 +1,7 @@
 import type { Api, ApiError } from "../api/api";
 import { wait } from "../api/rate-limit";
 import { Computed } from "../reactive";
+import { dropChannel } from "./events";
 import { Fill } from "./fill";
 import type { MemoryStore } from "./memory-store";
 
@@ -25,7 +26,7 @@ export function fetchUnreadThreads(api: Pick<Api, "get">, store: MemoryStore): v
           continue;
         }
       }
-      if (!store.channels.peek(id)) store.trackedThreads.delete(id);
+      if (!store.channels.peek(id)) dropChannel(store, id);
     }
     isFetching = false;
   };
