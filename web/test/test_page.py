@@ -114,7 +114,8 @@ def test_a_login_that_ends_elsewhere_leads_to_the_door_and_deletes_the_draft(ser
     guild = ada.call("POST", "/guilds", {"name": "Club"})["id"]
     ada.page.wait_for_function(f"client.store.channelsOf('{guild}').length > 0")
     channel = ada.page.evaluate(f"client.store.channelsOf('{guild}')[0].id")
-    ada.page.evaluate(f"client.drafts.set('{channel}', {{ content: 'half a thought', files: [] }})")
+    # Too long to follow the account, from which it would return.
+    ada.page.evaluate(f"client.drafts.set('{channel}', {{ content: 'half a thought'.repeat(600), files: [] }})")
 
     away = people("away", server.nodes[0], bare=True)
     away.go()
