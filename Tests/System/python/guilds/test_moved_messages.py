@@ -23,11 +23,11 @@ def desk(club, person):
     return club
 
 
-def request(desk, message, **more):
+def request(desk, message, /, **more):
     return "POST", f"/channels/{desk.channel}/messages/{message['id']}/move", {"parent_id": desk.forum, "name": "Smoke", **more}
 
 
-def move(desk, message, **more):
+def move(desk, message, /, **more):
     return desk.moderator.post(*request(desk, message, **more)[1:])["id"]
 
 
@@ -62,6 +62,7 @@ def test_a_question_becomes_its_authors_post_and_leaves_a_link(desk):
     assert download(desk, moved).content == b"the log"
     until(lambda: download(desk, question).status_code == 404)
     thread = member.get(f"/channels/{post}")
+    assert thread["state"] == "needs_reply"
     assert (thread["owner_id"], thread["member"]["user_id"], thread["message_count"], posts(desk)) == (member.id, member.id, 0, [post])
 
     [notice] = member.get(f"/channels/{desk.channel}/messages")
@@ -89,11 +90,14 @@ def test_of_several_requests_one_makes_a_post(desk):
 
 def test_the_question_stays_if_its_post_cannot_be_stored(desk, cluster):
     question, name = desk.member.send(desk.channel, "Why?"), f"refuse_{desk.forum}"
+    session = desk.member.connect()
     sql(cluster.database, f"ALTER TABLE posts ADD CONSTRAINT {name} CHECK (forum_id <> {desk.forum}) NOT VALID")
     try:
         assert not desk.moderator.request(*request(desk, question)).is_success
     finally:
         sql(cluster.database, f"ALTER TABLE posts DROP CONSTRAINT {name}")
+    session.expect("MESSAGE_DELETE", id=question["id"])
+    session.expect("MESSAGE_UPDATE", id=question["id"], content="Why?")
     assert ([one["id"] for one in desk.member.get(f"/channels/{desk.channel}/messages")], posts(desk)) == ([question["id"]], [])
     assert first(desk, move(desk, question))["content"] == "Why?"
 
@@ -153,8 +157,45 @@ def test_an_undo_takes_the_post_to_the_channel_without_its_title(desk, person):
     assert outsider.refusal("GET", f"/channels/{post}/messages") == (403, 50001)
 
 
-def test_a_ban_of_the_author_reaches_the_moved_text(desk):
-    post = move(desk, desk.member.send(desk.channel, "Buy now"))
-    desk.owner.put(f"/guilds/{desk.guild}/bans/{desk.member.id}", {"delete_message_seconds": 3600})
+def test_a_ban_reaches_the_post_and_restoring_returns_no_original(desk):
+    owner, question = desk.owner, upload(desk.member, desk.channel, b"the log")
+
+    def restore():
+        [item] = owner.get(f"/guilds/{desk.guild}/deleted?type=messages")
+        owner.post(f"/guilds/{desk.guild}/deleted/{item['id']}/restore")
+        until(lambda: owner.get(f"/guilds/{desk.guild}/deleted?type=messages") == [])
+
+    desk.moderator.delete(f"/channels/{desk.channel}/messages/{question['id']}")
+    assert desk.moderator.refusal(*request(desk, question)) == (404, 10008)
+    restore()
+    post = move(desk, question)
+    owner.put(f"/guilds/{desk.guild}/bans/{desk.member.id}", {"delete_message_seconds": 3600})
     until(lambda: posts(desk) == [])
-    assert desk.owner.refusal("GET", f"/channels/{post}/messages/{post}")[0] == 404
+    assert owner.refusal("GET", f"/channels/{post}/messages/{post}")[0] == 404
+    restore()
+    until(lambda: posts(desk) == [post])
+    assert download(desk, first(desk, post)).content == b"the log"
+    assert [one["type"] for one in owner.get(f"/channels/{desk.channel}/messages")] == [200]
+
+
+def test_a_message_stays_while_its_files_can_be_restored(desk, cluster):
+    question = upload(desk.member, desk.channel, b"the log")
+    desk.member.patch(f"/channels/{desk.channel}/messages/{question['id']}", {"content": "Why?"})
+    desk.owner.put(f"/channels/{desk.channel}/retention", {"file_seconds": 1})
+
+    def has_expired():
+        sql(cluster.database, f"UPDATE retentions SET due = now() WHERE guild_id = {desk.guild} AND due > now() + interval '31 s'")
+        return not desk.owner.get(f"/channels/{desk.channel}/messages/{question['id']}")["attachments"]
+
+    until(has_expired)
+    assert desk.moderator.refusal(*request(desk, question)) == (400, 910183)
+
+
+def test_a_deleted_account_keeps_its_post_without_its_name_and_gets_no_new_one(desk):
+    member = desk.member
+    post, later = move(desk, member.send(desk.channel, "Why?")), member.send(desk.channel, "How?")
+    member.post("/users/@me/delete", {"password": member.password})
+    until(lambda: desk.owner.request("GET", f"/guilds/{desk.guild}/members/{member.id}").status_code == 404)
+    assert desk.moderator.refusal(*request(desk, later)) == (403, 910184)
+    until(lambda: member.name not in str([first(desk, post), desk.owner.get(f"/channels/{desk.channel}/messages")]))
+    assert (first(desk, post)["content"], posts(desk)) == ("Why?", [post])

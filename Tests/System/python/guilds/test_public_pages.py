@@ -532,3 +532,15 @@ def test_a_moved_thread_is_public_only_while_it_is_in_a_published_forum(site):
     assert "Wax them" in site.everything()
     site.check_removal("Winter boots", lambda: site.owner.patch(f"/channels/{thread}", {"parent_id": site.create("staff", 15)["id"]}))
     assert site.statuses(f"/public/{site.forum}/{thread}") == {404}
+
+
+def test_only_a_publisher_moves_a_message_into_a_published_forum(site):
+    talk = site.create("talk", 0)["id"]
+    question = site.member.post(f"/channels/{talk}/messages", data={"content": "Wax them?"}, files={"files[0]": ("a.txt", b"file-content")})
+    path, body = f"/channels/{talk}/messages/{question['id']}/move", {"parent_id": site.forum, "name": "Winter boots"}
+    role = site.owner.post(f"/guilds/{site.guild}/roles", {"permissions": str(1 << 13 | 1 << 34)})["id"]
+    site.owner.put(f"/guilds/{site.guild}/members/{site.member.id}/roles/{role}")
+    site.publish()
+    assert site.member.refusal("POST", path, body) == (403, 910180) and "Wax them" not in site.everything()
+    post = site.owner.post(path, body)["id"]
+    assert "Wax them" in site.everything() and site.visitor.get(f"/public/{site.forum}/{post}/{post}/0/a.txt").text == "file-content"

@@ -243,8 +243,13 @@ def test_credentials_suspensions_and_moved_posts_carry_over(tmp_path):
         withdrawn, removed = (member.post(f"/channels/{forum}/threads", {"name": "oops", "message": {"content": "mine"}})["id"] for _ in range(2))
         starboard = Plugin(owner, club.id, "starboard")
         starboard.enable(channel=club.make("channels", "stars"))
+        questions = [upload(member, club.talk, b"the log"), *(member.send(club.talk, text) for text in ("my pin is walrus", "regretted"))]
         machine.flux("backup", tmp_path / "backup")
 
+        _, edited, regretted = (owner.post(f"/channels/{club.talk}/messages/{one['id']}/move", {"parent_id": forum, "name": "Why?"})["id"]
+                                for one in questions)
+        member.patch(f"/channels/{edited}/messages/{edited}", {"content": "my pin is hidden"})
+        member.delete(f"/channels/{regretted}")
         owner.put(f"{club.path}/bans/{sponsor.id}", {})
         member.delete(f"/oauth2/tokens/{app.id}")
         member.post("/users/@me/calendar")
@@ -264,6 +269,9 @@ def test_credentials_suspensions_and_moved_posts_carry_over(tmp_path):
         stranger.post("/auth/mfa/totp", {"ticket": log_in(protected)["ticket"], "code": codes[0]})
         assert not reads(member, post) and texts(owner, post) == ["details"]
         assert sql(machine.database, "SELECT forum_id FROM posts") == staff
+        # The posts of moved messages are newer than the backup.
+        returned = [(one["content"], len(one["attachments"])) for one in member.get(f"/channels/{club.talk}/messages") if one["type"] == 0]
+        assert returned == [("my pin is hidden", 0), ("", 1)]
         assert not reads(owner, withdrawn) and not reads(owner, removed)
         owner.post(f"{club.path}/deleted/{removed}/restore")
         assert texts(member, removed) == ["mine"]
