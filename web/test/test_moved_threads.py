@@ -90,7 +90,7 @@ def test_a_question_is_moved_into_a_forum(server, people):
     look(ada, "move-message")
     moderator.keyboard.press("Enter")
 
-    expect(asker.get_by_text(re.compile("moved a message by ben to a forum", re.I)).first).to_be_visible()
+    expect(asker.get_by_text(re.compile(r"moved a message by ben\S* to a forum")).first).to_be_visible()
     expect(message(asker, "My stove smokes")).to_have_count(0)
     asker.locator(".thread-link", has_text="Smoke").click()
     asker.wait_for_url(f"**/{forum}/threads/*")
