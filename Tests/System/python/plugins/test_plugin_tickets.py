@@ -136,10 +136,7 @@ def test_an_unread_archived_ticket_returns_with_the_right_to_read_it(club, desk,
     until(lambda: helper.request("GET", f"/channels/{desk.ticket}/thread-members/{helper.id}").is_success)
     last = club.member.send(desk.ticket, "Thank you.")["id"]
     club.owner.patch(f"/channels/{desk.ticket}", {"archived": True})
-    if right == "moderator":
-        helper.connect(watch=[]).expect("CHANNEL_UNREAD", channel_id=desk.ticket, followed=True)
-    else:
-        assert [one["id"] for one in helper.connect(watch=[]).ready["unread_threads"]] == [desk.ticket]
+    assert [one["id"] for one in helper.connect(watch=[]).ready["unread_threads"]] == [desk.ticket]
 
     club.owner.delete(holding(club, helper, held))
     session = helper.connect(watch=[])
