@@ -4,11 +4,14 @@ import re
 
 import pytest
 from playwright.sync_api import expect
+from support import scenes
 from support.chat import field, link, message
 from support.guilds import join, make_guild
 from support.inbox import club, inbox_of
 from support.menus import item
 from support.themes import check_still_themes
+
+scene = scenes.scene
 
 
 @pytest.mark.gate
@@ -166,3 +169,23 @@ def test_a_draft_follows_the_account_until_it_is_sent(scene):
     ada.until(lambda: ada.call("PUT", path, {})["content"], "From the desk")
     field(ada.page).press("Enter")
     ada.until(lambda: ada.call("PUT", path, {}), empty)
+
+
+def test_an_archived_thread_stays_listed_until_it_is_read(server, people):
+    ada, bob, guild, channel, _, at_bob = club(server, people)
+    thread = bob.call("POST", f"/channels/{channel}/threads", {"name": "Which rope?", "type": 11})["id"]
+    ada.call("POST", f"/channels/{thread}/messages", {"content": f"{at_bob} the red one"})
+    ada.call("PATCH", f"/channels/{thread}", {"archived": True})
+    page = bob.go(f"/channels/{guild}/{channel}")
+    listed = link(page, "Which rope?")
+    expect(listed).to_be_visible()
+    overwrite = f"/channels/{channel}/permissions/{guild}"
+    ada.call("PUT", overwrite, {"type": 0, "deny": "1024"})
+    expect(listed).to_have_count(0)
+    ada.call("DELETE", overwrite)
+    expect(page).to_have_title(re.compile(r"^\(1\)"))
+    listed.click()
+    expect(message(page, "the red one")).to_be_visible()
+    expect(page).not_to_have_title(re.compile(r"^\(1\)"))
+    link(page, "general").click()
+    expect(listed).to_have_count(0)

@@ -1,4 +1,5 @@
 """Every change of a badge, other than a new message, reaches an open session as a new READY would show it (protocol 9.2 and 10.7)."""
+import signal
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -8,6 +9,8 @@ from harness.guilds import make_channel
 from harness.holds import Hold
 from harness.machine import sql
 from harness.messages import ack, say
+from harness.owners import guild_on, person_on
+from harness.threads import start
 from harness.undo import undo
 from harness.watch import FUTURE, VIEW, watch
 
@@ -324,3 +327,27 @@ def test_an_own_message_in_a_dm_is_acked(club):
     for text in "ab":
         [own] = say(club.owner, dm, text)
         session.expect("MESSAGE_ACK", channel_id=dm, message_id=own)
+
+
+def test_an_unloaded_thread_is_unread_again_after_a_new_reply(own_cluster):
+    cluster = own_cluster(1)
+    node, owner, member = cluster.nodes[0], person_on(cluster.nodes[0]), person_on(cluster.nodes[0])
+    _, channel = guild_on(node, owner)
+    owner.invite(member, channel)
+    thread = start(member, channel)
+
+    def answer_and_unload():
+        (last,) = say(owner, thread, "answer")
+        owner.patch(f"/channels/{thread}", {"archived": True})
+        # The thread's own actor keeps it in memory until its node stops.
+        node.end(signal.SIGTERM)
+        node.start()
+        owner.get(f"/channels/{channel}")
+        until(lambda: sql(cluster.database, f"SELECT last_message_id FROM thread_members WHERE user_id = {member.id}") == last)
+        return last
+
+    for _ in range(2):
+        last = answer_and_unload()
+        assert unread_threads(member) == {thread: member.id}
+        ack(member, thread, last)
+        assert (unread_threads(member), stored(member, thread)) == ({}, (last, 0))
