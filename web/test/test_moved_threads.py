@@ -74,7 +74,7 @@ def test_a_question_is_moved_into_a_forum(server, people):
     channels = f"/guilds/{guild}/channels"
     general = ada.call("GET", channels)[0]["id"]
     ben.call("POST", f"/invites/{ada.call('POST', f'/channels/{general}/invites', {})['code']}", {})
-    forum, other = (ada.call("POST", channels, {"name": name, "type": 15})["id"] for name in ("help", "ideas"))
+    forum, _ = (ada.call("POST", channels, {"name": name, "type": 15})["id"] for name in ("help", "ideas"))
     ben.call("POST", f"/channels/{general}/messages", {"content": "My stove **smokes**"})
     moderator, asker = ada.go(f"/channels/{guild}/{general}"), ben.go(f"/channels/{guild}/{general}")
 
@@ -95,5 +95,3 @@ def test_a_question_is_moved_into_a_forum(server, people):
     asker.locator(".thread-link", has_text="Smoke").click()
     asker.wait_for_url(f"**/{forum}/threads/*")
     expect(message(asker, "My stove smokes")).to_contain_text("A moderator moved this message here")
-    ada.call("PATCH", f"/channels/{asker.url.split('/')[-1]}", {"parent_id": other})
-    expect(asker.get_by_text("moved this post here from help").first).to_be_visible()

@@ -59,7 +59,6 @@ extension WireSample {
         case .followed: [.followed(followed, by: a)]
         case .announceJoin: [.announceJoin(a)]
         case .messageMoved: [.messageMoved(to: a, author: b, by: c)]
-        case .postMoved: [.postMoved(from: a, by: b)]
         case .once: [.once(key: a, .markStarter(b))]
         }
     }

@@ -18,8 +18,6 @@ public enum MessageKind: Int, Sendable {
     case pollResult = 46
     /// Only in Flux: a message of the mentioned user has become the post that the reference names.
     case messageMoved = 200
-    /// Only in Flux: this post has come from the forum that the reference names.
-    case postMoved = 201
 
     /// Whether somebody has written it. The others tell of what was done in the channel.
     public var isSentByPeople: Bool {

@@ -14,8 +14,6 @@ enum ChannelTask: WireCodable, Equatable {
     case announceJoin(UserID)
     /// Posts the notice that a message of the author has become a post.
     case messageMoved(to: ChannelID, author: UserID, by: UserID)
-    /// Posts the notice that the post has come from another forum.
-    case postMoved(from: ChannelID, by: UserID)
     /// Another task with its idempotency key.
     indirect case once(key: Snowflake, ChannelTask)
 
@@ -25,7 +23,6 @@ enum ChannelTask: WireCodable, Equatable {
         case followed = 10
         case once
         case messageMoved = 20
-        case postMoved
     }
 
     func encode(to writer: inout WireWriter) {
@@ -36,7 +33,6 @@ enum ChannelTask: WireCodable, Equatable {
         case .announceJoin(let userID): writer.variant(Tag.announceJoin, userID)
         case .messageMoved(let postID, let authorID, let userID):
             writer.variant(Tag.messageMoved, postID, authorID, userID)
-        case .postMoved(let forumID, let userID): writer.variant(Tag.postMoved, forumID, userID)
         case .once(let key, let task): writer.variant(Tag.once, key, task)
         }
     }
@@ -57,7 +53,6 @@ enum ChannelTask: WireCodable, Equatable {
         case .announceJoin: self = .announceJoin(try reader.value())
         case .messageMoved:
             self = .messageMoved(to: try reader.value(), author: try reader.value(), by: try reader.value())
-        case .postMoved: self = .postMoved(from: try reader.value(), by: try reader.value())
         }
     }
 }
@@ -76,10 +71,7 @@ extension ChannelActor {
             }
         case .alert(let userID, let source, let embed): try await postAlert(embed, about: userID, in: source)
         case .messageMoved(let postID, let authorID, let userID):
-            try await postMoveNotice(.messageMoved, naming: postID, for: authorID, by: userID, key: key)
-        case .postMoved(let forumID, let userID):
-            let authorID = conversation.channel(channelID)?.ownerID
-            try await postMoveNotice(.postMoved, naming: forumID, for: authorID, by: userID, key: key)
+            try await postMoveNotice(naming: postID, for: authorID, by: userID, key: key)
         case .announceJoin(let userID):
             guard let author = conversation.participant(userID) else { return }
             try await storeNotice(.joined, by: author, key: key)

@@ -282,7 +282,6 @@ distributed actor GuildActor: KeyedActor {
         planning.restoreSeconds = services.settings.rules().restoreSeconds
         planning.allowsHolds = home.allowsHolds
         planning.keepsGuilds = services.database.version.allows(.seven)
-        planning.announcesMoves = services.database.version.allows(.seven)
         planning.messageRestoreSeconds = services.messageRestoreSeconds
         return planning
     }

@@ -19,8 +19,6 @@ package struct GuildPlanning {
     var keepsPublications = false
     /// Whether every node enforces holds.
     var allowsHolds = false
-    /// A node of 0.6 would not know the notice of a moved post.
-    var announcesMoves = false
     let lookups: Lookups<GuildActor>
     /// Whether a member has a session, also an invisible one.
     var isConnected: (UserID) -> Bool = { _ in false }

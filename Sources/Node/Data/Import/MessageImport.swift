@@ -122,7 +122,7 @@ final class MessageImport {
     private func readReference() {
         let json = source.json["reference"] ?? .null
         let channel = json["channelId"]?.snowflakeValue ?? message.channelID
-        let namesOnlyChannel = [MessageKind.channelFollowed, .messageMoved, .postMoved].contains(message.kind)
+        let namesOnlyChannel = message.kind == .channelFollowed || message.kind == .messageMoved
         let implied = message.kind == .threadCreated ? channel : namesOnlyChannel ? MessageID(0) : nil
         guard let target = json["messageId"]?.snowflakeValue ?? implied else {
             if message.kind == .reply { message.kind = .plain }

@@ -47,7 +47,7 @@ OTHERS = {
         plugin:tickets plugin:voice-rooms plugin:warnings
         message:plain message:recipientAdded message:recipientRemoved message:call message:channelNameChanged message:channelIconChanged
         message:pinned message:joined message:channelFollowed message:threadCreated message:slashCommand message:contextCommand
-        message:messageMoved message:postMoved
+        message:messageMoved
         table:dismissed_mentions table:import_cursors table:mentions table:pending_pushes table:plugin_messages table:plugin_posts
         table:poll_votes table:push_events table:push_fanouts table:reaction_counts table:reactions table:receipts table:saved_messages
         table:search_cursors table:search_removed table:search_stale""",

@@ -227,15 +227,13 @@ def test_no_event_made_the_library_raise(bot):
     assert not bot.heard("broken")
 
 
-def test_the_notices_of_moves_are_messages_of_an_unknown_type(world, bot, channel):
+def test_the_notice_of_a_move_is_a_message_of_an_unknown_type(world, bot, channel):
     owner = world.owner
-    forum, other = (owner.post(f"/guilds/{world.guild}/channels", {"name": "help", "type": 15})["id"] for _ in range(2))
+    forum = owner.post(f"/guilds/{world.guild}/channels", {"name": "help", "type": 15})["id"]
     question = owner.send(channel.id, "Why?")["id"]
     post = int(owner.post(f"/channels/{channel.id}/messages/{question}/move", {"parent_id": forum, "name": "Smoke"})["id"])
     [thread] = bot.hear("thread_create", lambda thread: thread.id == post)
     [notice] = bot.hear("message", lambda message: message.channel == channel and message.type.value == 200)
     assert notice.is_system() and notice.reference.channel_id == post and call(history, channel) == [notice.id]
     assert call(thread.fetch_message, post).content == "Why?"
-    owner.patch(f"/channels/{post}", {"parent_id": other})
-    [notice] = bot.hear("message", lambda message: message.channel.id == post and message.type.value == 201)
-    assert call(history, thread) == [notice.id, post]
+    assert call(history, thread) == [post]

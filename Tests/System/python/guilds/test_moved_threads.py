@@ -151,13 +151,10 @@ def test_a_thread_becomes_a_post_and_a_post_a_thread(club):
     post = move(owner, thread, other)
     assert (post["name"], post["applied_tags"], post["flags"], post["answer_id"]) == ("Broken stove", [same], 0, reply)
     assert listed() == listed("name=stove") == [[], [thread]]
-    notice = member.get(f"/channels/{thread}/messages?limit=1")[0]
-    assert (notice["type"], notice["author"]["id"], notice["message_reference"]["channel_id"]) == (201, owner.id, forum)
-    assert [user["id"] for user in notice["mentions"]] == [member.id]
 
     news = make(club, "news", 5)
     moved = move(owner, thread, news, archived=True)
-    assert (moved["type"], moved["message_count"], "applied_tags" in moved) == (10, 2, False)
+    assert (moved["type"], moved["message_count"], "applied_tags" in moved) == (10, 1, False)
     assert (listed(), archived(news)) == ([[], []], [thread])
 
 

@@ -6,7 +6,6 @@ import { type Message, MessageType, textOf, voiceFlag } from "./types";
 export function summaryOf(message: Message): string {
   const t = getStrings(noticeStrings);
   if (message.type === MessageType.messageMoved) return t.messageMoved;
-  if (message.type === MessageType.postMoved) return t.postMoved;
   const sticker = message.sticker_items?.[0];
   return textOf(message) || (sticker ? t.sticker(sticker.name) : message.flags & voiceFlag ? t.voice : "");
 }

@@ -177,7 +177,6 @@ export const MessageType = {
   autoMod: 24,
   pollResult: 46,
   messageMoved: 200,
-  postMoved: 201,
 } as const;
 
 type MessageContent = Replacing<

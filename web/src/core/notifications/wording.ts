@@ -49,8 +49,6 @@ function translate({ text, type, value = 0, style = "f" }: Phrase): string {
       return getStrings(noticeStrings).ageRestricted;
     case "message_moved":
       return getStrings(noticeStrings).messageMoved;
-    case "post_moved":
-      return getStrings(noticeStrings).postMoved;
     case "deleted_role":
       return `@${getStrings(markdownStrings).deletedRole}`;
     case "hidden_channel":

@@ -63,7 +63,6 @@ export function sentence(message: Message, guild: Id | undefined): string {
   if (message.type === MessageType.call) return callSentence(message, name);
   const [author = message.author] = message.mentions;
   const other = authorName({ author }, guild);
-  const forum = client.store.channels.get(message.message_reference?.channel_id ?? "")?.name;
   const sentences: Record<number, string> = {
     [MessageType.added]: t.added({ name, other }),
     [MessageType.removed]: author.id === message.author.id ? t.left(name) : t.removed({ name, other }),
@@ -74,7 +73,6 @@ export function sentence(message: Message, guild: Id | undefined): string {
     [MessageType.autoMod]: t.flagged(name),
     [MessageType.thread]: t.startedThread(name),
     [MessageType.messageMoved]: t.movedMessage({ name, other }),
-    [MessageType.postMoved]: forum ? t.movedPostFrom({ name, forum }) : t.movedPost(name),
   };
   return sentences[message.type] || t.changed(name);
 }

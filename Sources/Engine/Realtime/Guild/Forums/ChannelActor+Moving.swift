@@ -68,16 +68,12 @@ extension ChannelActor {
             shown: { $0.active[message.id]?.markDeleted() })
     }
 
-    /// The notice has no text, because its readers may not be those of the channel that it names. It mentions the author.
-    func postMoveNotice(
-        _ kind: MessageKind, naming other: ChannelID, for authorID: UserID?, by userID: UserID, key: UInt64
-    ) async throws {
+    /// The notice has no text, because its readers may not be those of the post. It mentions the author.
+    func postMoveNotice(naming postID: ChannelID, for authorID: UserID, by userID: UserID, key: UInt64) async throws {
         guard let mover = conversation.participant(userID) else { return }
-        let author = authorID.flatMap { conversation.participant($0)?.user }
-        // A post can move while it is archived.
-        home?.willLog(in: channelID)
-        try await storeNotice(kind, by: mover, mentions: author.map { [$0] } ?? [], key: key) { notice in
-            notice.reference = MessageReference(channelID: other, messageID: MessageID(0), guildID: notice.guildID)
+        let author = conversation.participant(authorID)?.user
+        try await storeNotice(.messageMoved, by: mover, mentions: author.map { [$0] } ?? [], key: key) { notice in
+            notice.reference = MessageReference(channelID: postID, messageID: MessageID(0), guildID: notice.guildID)
         }
     }
 

@@ -233,13 +233,9 @@ enum GuildThreads {
         try check(post: channel, was: old.channel, isModerator: old.isModerator, state)
         let change: any SubjectChange =
             move.map { MovedThread(old: $0.original, new: channel) } ?? ThreadChange.updated(channel)
-        var plan = GuildPlan(
+        return GuildPlan(
             changes: channel == state.threads[id] ? [] : others + [.subject(change)],
             reply: .ok { channel.write(to: &$0, reader: request.callerID) })
-        if let forumID = move?.formerForumID, request.planning.announcesMoves {
-            plan.errands = [id: .postMoved(from: forumID, by: request.callerID)]
-        }
-        return plan
     }
 
     static func deleteThread(

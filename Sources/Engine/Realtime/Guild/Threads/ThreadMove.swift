@@ -17,9 +17,6 @@ struct ThreadMove {
     private(set) var moved: Channel
     private(set) var warnings: [Warning] = []
 
-    /// Nil unless a post goes from one forum to another.
-    var formerForumID: ChannelID? { original.post == nil || moved.post == nil ? nil : original.parentID }
-
     init(_ id: ChannelID, to parentID: ChannelID, _ request: GuildRequest, _ state: inout GuildState) throws(APIError) {
         let inOld = try state.checkedPermissions(of: request.callerID, in: id, at: request.now)
         guard let thread = state.threads[id], let old = thread.parentID.flatMap({ state.channels[$0] }) else {

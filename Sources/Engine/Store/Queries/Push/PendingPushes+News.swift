@@ -83,7 +83,7 @@ extension PendingPushes.Queries {
     private static func wants(_ filter: PushFilter) -> String { "asked.filter & \(filter.rawValue) <> 0" }
 
     private static let notifies = """
-        (m.kind IN (0, 19, 20, 23) OR m.kind IN (200, 201) AND asked.user_id = ANY (m.mentions))
+        (m.kind IN (0, 19, 20, 23) OR m.kind = 200 AND asked.user_id = ANY (m.mentions))
             AND m.deleted_at IS NULL AND m.flags & 4096 = 0 AND m.author_id <> ALL (reader.ignored)
             AND (reader.authors IS NULL OR m.author_id = ANY (reader.authors))
         """

@@ -19,8 +19,6 @@ enum PushSummary: Sendable {
             self.init(text: text)
         } else if sent["type"]?.intValue == MessageKind.messageMoved.rawValue {
             self = .phrase(.messageMoved)
-        } else if sent["type"]?.intValue == MessageKind.postMoved.rawValue {
-            self = .phrase(.postMoved)
         } else if let name = message.elements("sticker_items").first?["name"]?.stringValue {
             self = .phrase(.sticker(name))
         } else if files.first?["waveform"]?.stringValue != nil {

@@ -19,7 +19,6 @@ struct PushText: Sendable {
         static let ageRestricted = Phrase(text: "🔞", type: "age_restricted")
         static let voice = Phrase(text: "🎤", type: "voice")
         static let messageMoved = Phrase(text: "Moved your message to a forum", type: "message_moved")
-        static let postMoved = Phrase(text: "Moved your post to another forum", type: "post_moved")
 
         static func sticker(_ name: String) -> Phrase { Phrase(text: PushText.line(name, limit: 100), type: "sticker") }
 
