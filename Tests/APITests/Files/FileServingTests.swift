@@ -114,7 +114,7 @@ import Testing
                 "POST", "/api/v10/channels/5/messages", as: "bot 7", Self.fields, body: chunked(body, pieces: 3))
             #expect(answer.status == 403)
             #expect(node.files.files.isEmpty)
-            #expect(node.uploads.files.isEmpty)
+            #expect(try await node.uploads.becomesEmpty())
         }
     }
 

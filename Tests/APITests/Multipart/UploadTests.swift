@@ -57,7 +57,7 @@ import Testing
             #expect(directory.files.count == 1)
         }
         // The temporary file goes with the form.
-        #expect(directory.files.isEmpty)
+        #expect(try await directory.becomesEmpty())
     }
 
     @Test func plainFieldsStandForTheJSON() async throws {
@@ -110,7 +110,7 @@ import Testing
                 try await MultipartForm.read(broken, limits: limits, spool: spool)
             } throws: { ($0 as? APIError)?.code == 50035 }
         }
-        #expect(directory.files.isEmpty)
+        #expect(try await directory.becomesEmpty())
     }
 
     @Test func uploadsAreBoundedInNumber() async throws {

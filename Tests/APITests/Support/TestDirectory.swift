@@ -19,4 +19,11 @@ final class TestDirectory: Sendable {
                 && !isDirectory.boolValue
         }.sorted()
     }
+
+    /// An upload's file goes with its last reference, which a pool's thread may hold for a moment after its work.
+    func becomesEmpty() async throws -> Bool {
+        let end = ContinuousClock.now + .seconds(30)
+        while !files.isEmpty, .now < end { try await Task.sleep(for: .milliseconds(5)) }
+        return files.isEmpty
+    }
 }
