@@ -35,3 +35,27 @@ def test_a_keyword_notifies_and_stands_in_the_inbox(server, people):
     ada.call("DELETE", f"/channels/{channel}/messages/{hit}")
     expect(inbox.get_by_text("No mentions")).to_be_visible()
     expect(inbox.get_by_role("tab", name="Mentions")).to_have_text("Mentions")
+
+
+def test_hits_in_posts_that_one_does_not_follow_are_among_the_unreads(server, people):
+    ada, bob, guild, *_ = club(server, people)
+    bob.call("PATCH", "/users/@me/settings", {"notification_keywords": ["kiln"]})
+    forum = ada.call("POST", f"/guilds/{guild}/channels", {"name": "help", "type": 15})["id"]
+    old, live = (ada.call("POST", f"/channels/{forum}/threads", {"name": name, "message": {"content": "Help"}})["id"]
+                 for name in ("Cold kiln", "Glazes"))
+    ada.call("PATCH", f"/channels/{old}", {"archived": True})
+
+    def unread():
+        return {one["channel_id"] for one in bob.call("GET", "/users/@me/keyword-hits")}
+
+    page = bob.go("/channels/@me")
+    page.get_by_role("button", name="Inbox, 1 keyword match").click()
+    ada.call("POST", f"/channels/{live}/messages", {"content": "in the kiln"})
+    rows = inbox_of(page).get_by_role("listitem").filter(has_text="1 keyword match")
+    for name, others in ("Glazes", {old}), ("Cold kiln", set()):
+        expect(rows).to_have_count(len(others) + 1)
+        rows.filter(has_text=name).get_by_role("button", name="Mark as read").click()
+        bob.until(unread, others)
+    expect(rows).to_have_count(0)
+    inbox_of(page).get_by_role("button", name="Undo").click()
+    expect(rows).to_contain_text(["Cold kiln"])

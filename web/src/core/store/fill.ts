@@ -49,6 +49,13 @@ export class Fill {
     if (last_message_id) advanceLastMessage(this.#store, id, last_message_id);
   }
 
+  /** Takes the id of a message that may be in a thread of which no event tells. An unknown thread is then fetched. */
+  messageId(channel: Id, message: Id): void {
+    const known = this.#store.channels.peek(channel);
+    if (!known) this.#store.trackedThreads.put(channel, true);
+    else if (known.thread_metadata && !known.member) advanceLastMessage(this.#store, channel, message);
+  }
+
   /** Returns whether the store has the channel now. */
   #addChannel(channel: Channel, isOutdated: IsOutdated): boolean {
     if (this.#store.channels.peek(channel.id)) return true;

@@ -1,7 +1,8 @@
 import { serverNow } from "../../core/clock";
 import { publish } from "../../core/event-bus";
+import { fill } from "../../core/fill";
 import { isAfter, timeOf } from "../../core/model/ids";
-import type { Id } from "../../core/model/types";
+import type { Channel, Id } from "../../core/model/types";
 import { maxAgeMs } from "../../core/notifications/should-notify";
 import { declareQuery } from "../../core/query/query";
 import { Computed } from "../../core/reactive";
@@ -43,6 +44,11 @@ export function hitCount(channel?: Id): number {
   return (channel ? (hits.get(channel) ?? []) : [...hits.values()].flat()).length;
 }
 
+/** The channels that have unread hits, with the threads that the person does not follow. */
+export function channelsWithHits(): Channel[] {
+  return [...unreadHits.get()].flatMap(([id, hits]) => (hits.length > 0 && client.store.channels.get(id)) || []);
+}
+
 /** Hands each channel's newest hit to the notifier, and takes back those that are gone. */
 export function followHits(): void {
   const startedAt = serverNow();
@@ -55,6 +61,7 @@ export function followHits(): void {
       if (gone.length > 0) publish({ t: "KEYWORD_HITS_ENDED", d: { channel_id: channel, ids: gone } });
     }
     for (const [channel, [newest]] of known) {
+      if (newest) fill.messageId(channel, newest);
       if (!newest || !isAfter(newest, former.get(channel)?.[0])) continue;
       if (timeOf(newest) < Math.max(startedAt, serverNow() - maxAgeMs)) continue;
       client.api.get(`/channels/${channel}/messages/${newest}`).then(

@@ -10,7 +10,7 @@ import { isFavorite } from "../../core/store/favorites";
 import { announce } from "../../ui/announcer";
 import { askToConfirm } from "../../ui/confirm-button";
 import { tryOrToast } from "../../ui/toast";
-import { hitCount } from "./keyword-hits";
+import { channelsWithHits, hitCount } from "./keyword-hits";
 import { closeConversation, conversationPath, openChannel, showPath } from "./navigation";
 
 const groups = ["called", "threads", "favorites", "channels"] as const;
@@ -33,9 +33,9 @@ export function holdRow(channel: Channel | undefined): void {
 /** The unread channels of all communities, by urgency and then in the order of the sidebars. */
 export function unreadGroups(): { group: Group; channels: Channel[] }[] {
   const open = held.get();
-  const all = listedGuilds()
-    .flatMap(listedChannels)
-    .filter((channel) => channel.id === open?.id || needsReading(channel) || hitCount(channel.id) > 0);
+  const all = [...new Set([...listedGuilds().flatMap(listedChannels), ...channelsWithHits()])].filter(
+    (channel) => channel.id === open?.id || needsReading(channel) || hitCount(channel.id) > 0,
+  );
   const shownIn = (channel: Channel) => (channel.id === open?.id ? open.group : groupOf(channel));
   return groups
     .map((group) => ({ group, channels: all.filter((channel) => shownIn(channel) === group) }))
@@ -62,7 +62,7 @@ export function markRead(ids: readonly Id[]): void {
   const before = ids.flatMap((id) => {
     const { unread, mentions } = store.unread({ channel: id });
     // An ack cannot name "no message", but the channel's id comes before all of them.
-    return unread ? { id, mark: store.readUpTo(id) ?? id, mentions } : [];
+    return unread || hitCount(id) > 0 ? { id, mark: store.readUpTo(id) ?? id, mentions } : [];
   });
   undoSteps.update((steps) => [...steps, { left: isLeaving ? store.channels.peek(open) : undefined, before }]);
   client.histories.markAllRead(ids);
