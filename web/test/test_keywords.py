@@ -10,7 +10,7 @@ ServiceWorkerRegistration.prototype.showNotification = async (_, { body }) => sh
 
 
 def test_a_keyword_notifies_and_stands_in_the_inbox(server, people):
-    ada, bob, _, channel, say, _ = club(server, people)
+    ada, bob, guild, channel, say, _ = club(server, people)
     bob.context.add_init_script(NOTE)
     page = bob.go("/settings/notifications")
     page.get_by_label("Word or phrase").fill("Große Säge")
@@ -26,7 +26,8 @@ def test_a_keyword_notifies_and_stands_in_the_inbox(server, people):
     night = {"start": "22:00", "end": "07:00", "time_zone": "Asia/Tokyo", "allowed_user_ids": []}
     bob.until(lambda: bob.call("GET", "/users/@me/settings").get("quiet_hours"), night)
 
-    page = bob.go("/channels/@me")
+    other = ada.call("POST", f"/guilds/{guild}/channels", {"name": "other"})["id"]
+    page = bob.go(f"/channels/{guild}/{other}")
     page.get_by_role("button", name="Inbox, 1 keyword match").click()
     inbox = inbox_of(page)
     expect(inbox.get_by_role("listitem")).to_contain_text(["1 keyword match"])
@@ -38,7 +39,7 @@ def test_a_keyword_notifies_and_stands_in_the_inbox(server, people):
 
 
 def test_hits_in_posts_that_one_does_not_follow_are_among_the_unreads(server, people):
-    ada, bob, guild, *_ = club(server, people)
+    ada, bob, guild, channel, *_ = club(server, people)
     bob.call("PATCH", "/users/@me/settings", {"notification_keywords": ["kiln"]})
     forum = ada.call("POST", f"/guilds/{guild}/channels", {"name": "help", "type": 15})["id"]
     old, live = (ada.call("POST", f"/channels/{forum}/threads", {"name": name, "message": {"content": "Help"}})["id"]
@@ -48,7 +49,7 @@ def test_hits_in_posts_that_one_does_not_follow_are_among_the_unreads(server, pe
     def unread():
         return {one["channel_id"] for one in bob.call("GET", "/users/@me/keyword-hits")}
 
-    page = bob.go("/channels/@me")
+    page = bob.go(f"/channels/{guild}/{channel}")
     page.get_by_role("button", name="Inbox, 1 keyword match").click()
     ada.call("POST", f"/channels/{live}/messages", {"content": "in the kiln"})
     rows = inbox_of(page).get_by_role("listitem").filter(has_text="1 keyword match")
