@@ -1,7 +1,7 @@
 """A call's message, and rings that are pushed."""
 import json
 import signal
-from datetime import datetime
+from datetime import datetime, timedelta, timezone
 
 import pytest
 from harness.client import TIMEOUT, Client, until
@@ -92,6 +92,18 @@ def test_a_ring_is_pushed_and_replaced(person, device):
         assert pushed(device) == ("ringing", channel)
         respond()
         assert pushed(device) == ("stopped", channel)
+
+
+def test_only_chosen_people_ring_in_quiet_hours(person, device):
+    ada, ben, cy = person(), person(), person()
+    unwanted, wanted = ada.direct(ben), cy.direct(ben)
+    start, end = ((datetime.now(timezone.utc) + timedelta(hours=hours)).strftime("%H:%M") for hours in (-1, 1))
+    ben.patch("/users/@me/settings", {"quiet_hours": {"start": start, "end": end, "time_zone": "UTC", "allowed_user_ids": [cy.id]}})
+    ben.put(PATH, device.subscription)
+    for caller, channel in (ada, unwanted), (cy, wanted):
+        Talker(caller).join(channel)
+        ring(caller, channel)
+    assert pushed(device) == ("ringing", wanted)
 
 
 def test_only_wanted_rings_are_pushed(person, device):
