@@ -31,6 +31,8 @@ def test_a_keyword_notifies_and_stands_in_the_inbox(server, people):
     page.get_by_role("button", name="Inbox, 1 keyword match").click()
     inbox = inbox_of(page)
     expect(inbox.get_by_role("listitem")).to_contain_text(["1 keyword match"])
+    bob.go("/inbox")
+    expect(inbox.get_by_role("region", name="Mentions and direct messages")).to_contain_text("1 keyword match")
     inbox.get_by_role("tab", name="Mentions").click()
     expect(inbox.get_by_role("listitem")).to_contain_text(["die GROSSE sage"])
     ada.call("DELETE", f"/channels/{channel}/messages/{hit}")

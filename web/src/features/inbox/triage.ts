@@ -36,7 +36,8 @@ export function unreadGroups(): { group: Group; channels: Channel[] }[] {
   const all = [...new Set([...listedGuilds().flatMap(listedChannels), ...channelsWithHits()])].filter(
     (channel) => channel.id === open?.id || needsReading(channel) || hitCount(channel.id) > 0,
   );
-  const shownIn = (channel: Channel) => (channel.id === open?.id ? open.group : groupOf(channel));
+  // Hits may load after the first row has opened.
+  const shownIn = (one: Channel) => (one.id === open?.id && !hitCount(one.id) ? open.group : groupOf(one));
   return groups
     .map((group) => ({ group, channels: all.filter((channel) => shownIn(channel) === group) }))
     .filter(({ channels }) => channels.length > 0);
