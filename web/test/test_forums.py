@@ -297,6 +297,7 @@ def test_a_queue_is_worked_through_by_keyboard(club):
     path = "/channels/" + ada.url.split("/")[-1]
     go("Alt+End", 10)
     club.ada.until(lambda: club.ada.call("GET", path)["thread_metadata"]["archived"], True)
+    assert ada.locator(".toast").bounding_box()["y"] < post.get_by_role("log").bounding_box()["y"]
     press(ada, "Undo")
     club.ada.until(lambda: club.ada.call("GET", path)["thread_metadata"]["archived"], False)
     go("Alt+PageUp", 11)

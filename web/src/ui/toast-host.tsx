@@ -8,7 +8,7 @@ import { useValue } from "./value";
 interface Toast {
   readonly key: number;
   readonly text: string;
-  readonly action: { label: string; run(): unknown; endsOnInput?: boolean } | undefined;
+  readonly action: { label: string; run(): unknown; endsOnInput?: boolean; isAtTop?: boolean } | undefined;
 }
 
 export const toasts = new Cell<readonly Toast[]>([]);
@@ -27,6 +27,8 @@ function dismiss(key: number): void {
   toasts.update((all) => all.filter((one) => one.key !== key));
 }
 
+const classOf = (shown: readonly Toast[]) => (shown.at(-1)?.action?.isAtTop ? "toasts at-top" : "toasts");
+
 /** Where toasts show. Dialogs have a place of their own, because the page behind them cannot be pressed. */
 export function Toasts() {
   const shown = useValue(() => toasts.get(), []);
@@ -40,7 +42,7 @@ export function Toasts() {
   }, [shown]);
   const isBehindDialog = useValue(() => openDialogs.get() > 0, []);
   return (
-    <div ref={element} popover="manual" className="toasts" hidden={isBehindDialog}>
+    <div ref={element} popover="manual" className={classOf(shown)} hidden={isBehindDialog}>
       <ToastList shown={shown} />
     </div>
   );
@@ -55,7 +57,7 @@ export function DialogToasts() {
   }, []);
   const shown = useValue(() => toasts.get(), []);
   return (
-    <div className="toasts">
+    <div className={classOf(shown)}>
       <ToastList shown={shown} />
     </div>
   );

@@ -9,7 +9,7 @@ import { client } from "../../core/start";
 import { toast, tryOrToast } from "../../ui/toast";
 import { changePost } from "./requests";
 
-/** The next post opens after a closing, so a toast says what has happened. */
+/** The next post opens after a closing, so a toast says what has happened. It replaces the last one, which has the same text. */
 function offerUndo(post: Channel, note?: Id): void {
   const t = getStrings(forumStrings);
   const { closed = false, duplicate_of = null } = post;
@@ -27,7 +27,8 @@ function offerUndo(post: Channel, note?: Id): void {
       client.api.delete(`/channels/${post.id}/messages/${note}`),
     );
   };
-  toast(t.closed(post.name ?? ""), { label: t.undo, run });
+  // At the bottom it would cover the next question.
+  toast(t.closed, { label: t.undo, run, isAtTop: true });
 }
 
 export async function closePost(post: Channel): Promise<void> {
