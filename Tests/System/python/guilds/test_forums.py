@@ -205,6 +205,8 @@ def test_a_state_follows_the_last_writer(help_):
     def becomes(state):
         gateway.expect("POST_STATE_UPDATE", id=question, state=state)
         assert member.get(path)["state"] == state
+        shown, = member.connect(lazy_members=True).ready["guilds"]
+        assert [one["state"] for one in shown["threads"]] == [state]
         assert listed(member, help_.forum, f"state={state}") == [question]
         assert {name: count for name, count in member.get(f"{help_.threads}/counts").items() if count} == {state: 1}
 
