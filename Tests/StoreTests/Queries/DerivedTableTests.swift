@@ -156,7 +156,15 @@ struct DerivedTableTests {
                 SELECT id, now(), now() - id * interval '1 day', true FROM channels WHERE kind = 11
                 """, database)
             try await run("INSERT INTO read_states SELECT \(ada), id, 1, 0, 1 FROM channels", database)
-            #expect(try await database.readStates(of: ada).map(\.state.channelID) == [ChannelID(29)] + channels)
+            let (recent, old) = (ChannelID(29), ChannelID(31))
+            func listed(upTo last: MessageID) async throws -> [ChannelID] {
+                var request = ReadStateRequest(userID: ada)
+                for id in [recent, old] + channels { request.channels[id] = last }
+                return try await (ReadStates(database).find([request])[request] ?? []).map(\.state.channelID).sorted()
+            }
+            // READY asks for a mark with 0, and for an unread thread without a bound.
+            #expect(try await listed(upTo: MessageID(0)) == [recent] + channels)
+            #expect(try await listed(upTo: ReadStateRequest.unbounded) == [recent, old] + channels)
         }
     }
 
