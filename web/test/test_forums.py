@@ -345,6 +345,8 @@ def test_the_earlier_answer_is_at_hand(club):
     expect(ada.get_by_role("dialog")).to_contain_text("Open the damper")
     ada.keyboard.press("Enter")
     expect(ben.locator(".post-help")).to_contain_text("Open the damper")
+    link = message(ben, "This has been asked before").get_by_role("link", name="Jump to answer")
+    expect(link).to_have_attribute("href", club.at(original, answer))
     expect(ada.get_by_role("option", name="Duplicate (1)")).to_be_attached()
     expect(titles(ada)).to_have_count(0)
     look(club.ben, "forum-duplicate")

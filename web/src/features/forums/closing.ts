@@ -41,7 +41,10 @@ export async function closeAsDuplicate(post: Channel, original: Channel): Promis
   const { store, api } = client;
   let note: Id | undefined;
   if (post.owner_id !== store.me.get()?.id && store.permissions({ channel: post.id }) & Permission.sendMessages) {
-    const content = `${t.askedBefore} ${location.origin}${channelPath(original, original.answer_id ?? undefined)}`;
+    // Not the original's title, which the author may have no right to read.
+    const label = original.answer_id ? t.toAnswer : t.original;
+    const link = location.origin + channelPath(original, original.answer_id ?? undefined);
+    const content = `${t.askedBefore} [${label}](${link})`;
     const send = async () => {
       note = (await api.post(`/channels/${post.id}/messages`, { content })).id;
     };
