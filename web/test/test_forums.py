@@ -317,6 +317,19 @@ def test_a_queue_is_worked_through_by_keyboard(club):
     expect(card(ada, "Question 9").get_by_role("link")).to_be_focused()
 
 
+def test_a_post_is_closed_after_the_reply_that_is_on_its_way(club):
+    question = club.post(club.ben, "Which rope?")
+    ada = club.ada.go(club.at(club.forum, "threads", question))
+    reply = ada.get_by_role("region", name="Thread").get_by_role("textbox", name="Message")
+    reply.fill("The red one")
+    club.ada.set_offline(True)
+    reply.press("Enter")
+    reply.press("Alt+End")
+    club.ada.set_offline(False)
+    club.ben.until(lambda: len(club.ben.stored(question)), 2)
+    club.ben.until(lambda: club.ben.call("GET", f"/channels/{question}").get("closed"), True)
+
+
 def test_the_earlier_answer_is_at_hand(club):
     call = club.ada.call
     original = club.post(club.ben, "Stove smokes indoors", "The stove smokes")

@@ -4,6 +4,7 @@ import { getStrings } from "../../core/i18n/strings";
 import { isPinned, pinnedFlag } from "../../core/model/forum";
 import { Permission } from "../../core/model/permissions";
 import type { Channel, Id } from "../../core/model/types";
+import { Computed } from "../../core/reactive";
 import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { toast, tryOrToast } from "../../ui/toast";
@@ -31,14 +32,30 @@ function offerUndo(post: Channel, note?: Id): void {
   toast(t.closed, { label: t.undo, run, isAtTop: true });
 }
 
-export async function closePost(post: Channel): Promise<void> {
-  if (!post.closed && (await changePost(post, { archived: true }))) offerUndo(post);
+/** Waits for the replies that are on their way, because a message reopens a post. */
+function repliesSent(id: Id): Promise<void> {
+  const isSending = new Computed(() => client.outbox.pending(id).some(({ state }) => state !== "failed"));
+  return new Promise((done) => {
+    if (!isSending.get()) return done();
+    const stop = isSending.subscribe(() => {
+      if (isSending.get()) return;
+      stop();
+      done();
+    });
+  });
+}
+
+export async function closePost({ id }: Channel): Promise<void> {
+  await repliesSent(id);
+  const post = client.store.channels.peek(id);
+  if (post && !post.closed && (await changePost(post, { archived: true }))) offerUndo(post);
 }
 
 /** Answers whether it worked. A reply with the link goes first, because only a message makes the post unread for its author. */
 export async function closeAsDuplicate(post: Channel, original: Channel): Promise<boolean> {
   const t = getStrings(postStrings);
   const { store, api } = client;
+  await repliesSent(post.id);
   let note: Id | undefined;
   if (post.owner_id !== store.me.get()?.id && store.permissions({ channel: post.id }) & Permission.sendMessages) {
     // Not the original's title, which the author may have no right to read.
