@@ -365,6 +365,16 @@ def test_the_earlier_answer_is_at_hand(club):
     look(club.ben, "forum-duplicate")
 
 
+def test_duplicates_do_not_hide_their_original(club):
+    original = club.post(club.ben, "Stove smokes indoors at night")
+    club.ada.call("PATCH", f"/channels/{original}", {"archived": True})
+    for _ in range(5):
+        club.ada.call("PATCH", f"/channels/{club.post(club.ben, 'Stove smokes')}", {"archived": True, "duplicate_of": original})
+    ada = club.ada.go(club.at(club.post(club.ben, "Stove smokes")))
+    expect(ada.locator(".post-help").get_by_role("link")).to_contain_text(["Stove smokes indoors at night"])
+    expect(ada.locator(".post-help summary")).to_have_text("Similar posts (1)")
+
+
 def test_the_search_narrows_a_forum_and_finds_its_replies(club):
     call = club.ada.call
     club.post(club.ada, "Which rope?", "For the ridge", "Gear")

@@ -3,7 +3,7 @@ import { forumStrings } from "strings/forum";
 import { postStrings } from "strings/post";
 import { retryRateLimited } from "../../core/api/rate-limit";
 import { forumLimits } from "../../core/model/forum";
-import type { Channel, Id } from "../../core/model/types";
+import { type Channel, type Id, isPost } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { typingPauseMs } from "../../ui/debounced";
@@ -11,8 +11,9 @@ import { Link } from "../../ui/link";
 import { LiveRegion } from "../../ui/live-region";
 import { roomyScreen } from "../../ui/media";
 import { useStrings } from "../../ui/strings";
+import { useValue } from "../../ui/value";
 import { threadPath } from "../threads/actions";
-import { InsertLink } from "./answer";
+import { InsertLink, originalOf } from "./answer";
 import { StateLabel } from "./state";
 
 const minLength = 3;
@@ -49,8 +50,20 @@ function useSimilar(forum: Id, title: string) {
 /** The similar posts of which this one can be a duplicate, the answered ones first. */
 export function useOriginals(post: Channel, title: string) {
   const found = useSimilar(post.parent_id ?? "", title);
-  const others = found.posts.filter(({ id, duplicate_of }) => id !== post.id && !duplicate_of);
-  return { ...found, posts: others.toSorted((a, b) => Number(!!b.answer_id) - Number(!!a.answer_id)) };
+  // The duplicates of a common question can take all the places, so each stands for its original.
+  const originals = useValue(
+    () => found.posts.map((one) => (one.duplicate_of ? originalOf(one.duplicate_of) : one)),
+    [found.posts],
+  );
+  const others = originals.flatMap((one, index) => {
+    const isFirst = originals.findIndex((other) => other?.id === one?.id) === index;
+    return one && isFirst && isPost(one) && one.id !== post.id && !one.duplicate_of ? [one] : [];
+  });
+  return {
+    ...found,
+    isCurrent: found.isCurrent && !originals.includes(undefined),
+    posts: others.toSorted((a, b) => Number(!!b.answer_id) - Number(!!a.answer_id)),
+  };
 }
 
 function SimilarLink({ post }: { post: Channel }) {
