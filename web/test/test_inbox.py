@@ -160,6 +160,14 @@ def test_on_a_phone(server, people):
     expect(inbox).to_contain_text("No mentions")
 
 
+def test_the_inbox_opens_from_the_list_of_friends(server, people):
+    _, bob, _, _, say, _ = club(server, people)
+    page = bob.go("/channels/@me")
+    say("Snow")
+    page.get_by_role("button", name="Inbox").click()
+    expect(inbox_of(page).get_by_role("listitem")).to_contain_text(["Snow"])
+
+
 def test_a_draft_follows_the_account_until_it_is_sent(scene):
     ada, _, place = scene()
     path, empty = f"/users/@me/drafts/{place['channel']}", {"channel_id": place["channel"], "content": "", "title": ""}

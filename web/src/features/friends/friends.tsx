@@ -18,6 +18,7 @@ import { tooltip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
 import { statusText } from "../avatars/status-text";
 import { userMenuProps } from "../avatars/user-handlers";
+import { Slot } from "../slots/slots";
 import { AddFriend } from "./add-friend";
 
 const tabs = ["online", "all", "pending", "blocked", "add"] as const;
@@ -41,6 +42,8 @@ export function Friends({ back }: { back: string }) {
         </Link>
         <Icon name="members" />
         <h1>{t.friends}</h1>
+        <p />
+        <Slot name="friends-header" props={{}} />
       </header>
       <Tabs<Tab>
         label={t.tabs}

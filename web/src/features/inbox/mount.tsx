@@ -79,6 +79,7 @@ function BookmarkMark() {
 
 mount("message", BookmarkMark, ({ message }) => isBookmarked(message.id));
 mount("header", HeaderButton, () => !isOpen());
+mount("friends-header", HeaderButton);
 mount("side", SidebarButton, () => !isOpen());
 
 contribute("own-menu", () => [

@@ -43,6 +43,8 @@ export interface Slots {
   search: InChannel;
   /** After the search. */
   "header-end": object;
+  /** At the end of the header above the list of friends. */
+  "friends-header": object;
   /** Between a channel's header and its messages. */
   room: { channel: Channel };
   /** Above the messages, or beside them with `callLayout`. `message` is the one in the page's address. */
