@@ -28,6 +28,8 @@ STORED = """async () => {
 }"""
 IS_CACHED = "(url) => fetch(url, { cache: 'only-if-cached', mode: 'same-origin' }).then((got) => got.ok, () => false)"
 NOTICE = "Your drafts and unsent messages were deleted"
+# Too long to follow the account, so it is only on its device.
+DRAFT = "half a thought" * 600
 
 
 def stored(person: Person, *texts: str) -> list[str]:
@@ -50,7 +52,7 @@ def show_picture(reader: Person, author: Person, place: dict) -> tuple[dict, str
 
 
 def write_draft(person: Person) -> None:
-    field(person.page).fill("half a thought")
+    field(person.page).fill(DRAFT)
     person.until(lambda: len(person.kept("drafts")), 1)
 
 
@@ -94,7 +96,7 @@ def test_a_logout_asks_first_and_leaves_nothing(scene):
     assert page.evaluate(IS_CACHED, avatar)
     write_draft(ada)
     other = ada.tab(place["address"])
-    expect(field(other)).to_have_value("half a thought")
+    expect(field(other)).to_have_value(DRAFT)
     page.bring_to_front()
     page.get_by_role("link", name="Settings", exact=True).click()
     dialog = page.get_by_role("dialog", name="Delete what you have not sent?")
@@ -107,6 +109,18 @@ def test_a_logout_asks_first_and_leaves_nothing(scene):
     ada.until(lambda: stored(ada, me, ada.name, place["guild"], place["channel"], "half a thought", "good evening"), [])
     ada.until(lambda: page.evaluate(IS_CACHED, avatar), False)
     assert stored(ada, "flux-look")
+
+
+def test_a_logout_does_not_warn_of_a_draft_that_the_account_has(scene):
+    ada, _, place = scene()
+    ada.call("PUT", f"/users/@me/drafts/{place['channel']}", {"content": "From the phone"})
+    expect(field(ada.page)).to_have_value("From the phone")
+    ada.until(lambda: len(ada.kept("drafts")), 1)
+    ada.page.get_by_role("link", name="Settings", exact=True).click()
+    ada.page.get_by_role("button", name="Log out").click()
+    expect(ada.page.get_by_role("heading", name="Welcome back")).to_be_visible()
+    ada.until(lambda: stored(ada, "flux.ended", "From the phone"), [])
+    expect(ada.page.get_by_text(NOTICE)).to_have_count(0)
 
 
 def test_a_question_that_nobody_answers_does_not_keep_the_login(scene):
@@ -157,7 +171,7 @@ def test_an_expired_login_keeps_only_what_was_not_sent(scene):
     expect(ada.page.get_by_role("heading", name="Welcome back")).to_be_visible()
     ada.until(lambda: stored(ada, "flux.ended", "good evening", "on its way", "half a thought"), ["on its way", "half a thought"])
     log_in(ada)
-    expect(field(ada.page)).to_have_value("half a thought")
+    expect(field(ada.page)).to_have_value(DRAFT)
     expect(message(ada.page, "on its way")).to_be_visible()
     ada.until(lambda: ada.stored(place["channel"])[-1]["content"], "on its way")
 

@@ -5,10 +5,15 @@
 import { fetchJson } from "../api/http";
 import { Database, storeNames } from "../database/database";
 import type { Id } from "../model/types";
+import { readExchanges } from "../outbox/draft-sync";
+import { isOnlyHere } from "../outbox/draft-text";
+import type { Draft } from "../outbox/outbox";
 import { browserStorage, tabStorage } from "../storage";
 import { endedLoginKey, loginKey, readLogin } from "./stored-login";
 import type { Login } from "./token-refresher";
 import { unsentDeleted } from "./unsent-deleted";
+
+type KeyedDraft = Draft & { readonly key: Id };
 
 /** A login expires after 30 days without use. The server refuses it like one that was ended, so only its age tells. */
 const expiryMs = 29 * 86_400_000;
@@ -34,8 +39,10 @@ export async function forgetAccount(tabUser: Id | undefined): Promise<void> {
       unsentDeleted.set(false);
       clearHttpCache();
     }
+    const exchanges = readExchanges(browserStorage, user);
+    const isLost = (draft: KeyedDraft) => isOnlyHere(draft, exchanges[draft.key]?.base);
     clearWebStorage();
-    await Promise.all([clearDatabase(user, keepsUnsent), clearWorker()]);
+    await Promise.all([clearDatabase(user, keepsUnsent, isLost), clearWorker()]);
   }
   browserStorage.set(endedLoginKey, undefined);
 }
@@ -56,14 +63,13 @@ function clearWebStorage(): void {
   }
 }
 
-async function clearDatabase(user: Id, keepsUnsent: boolean): Promise<void> {
+async function clearDatabase(user: Id, keepsUnsent: boolean, isLost: (draft: KeyedDraft) => boolean): Promise<void> {
   const name = `flux ${user}`;
   // This empties the journal. A browser that refuses it has stored nothing.
   const database = await openExisting(name).catch(() => undefined);
-  const unsent = await Promise.all([database?.keys("drafts"), database?.keys("jobs")]);
-  const hasUnsent = unsent.some((keys) => keys?.length);
-  if (hasUnsent && keepsUnsent) return database?.clear(["channels", "state"]);
-  if (hasUnsent) unsentDeleted.set(true);
+  const [drafts = [], jobs = []] = await Promise.all([database?.all<KeyedDraft>("drafts"), database?.keys("jobs")]);
+  if (keepsUnsent && drafts.length + jobs.length > 0) return database?.clear(["channels", "state"]);
+  if (jobs.length > 0 || drafts.some(isLost)) unsentDeleted.set(true);
   for (const key of browserStorage.keys()) if (key.startsWith(`flux.note ${name} `)) browserStorage.set(key, undefined);
   // A frozen tab can hold up the deletion itself.
   await database?.clear(storeNames);

@@ -17,6 +17,11 @@ interface Exchange {
   readonly sent?: DraftText;
 }
 
+/** The exchanges of an account's drafts, by channel. */
+export function readExchanges(storage: DraftSyncDeps["storage"], user: Id): Record<Id, Exchange | undefined> {
+  return (storage.getJson(`flux.drafts ${user}`) ?? {}) as Record<Id, Exchange>;
+}
+
 interface DraftSyncDeps {
   readonly drafts: LocalDrafts;
   /** The account's drafts. They only say when to ask, because another tab may know better. */
@@ -111,7 +116,7 @@ export class DraftSync {
   }
 
   #read(user: Id): Record<Id, Exchange | undefined> {
-    return (this.#deps.storage.getJson(`flux.drafts ${user}`) ?? {}) as Record<Id, Exchange>;
+    return readExchanges(this.#deps.storage, user);
   }
 
   #write(user: Id, channel: Id, exchange: Exchange): void {

@@ -13,6 +13,11 @@ export function textOf({ content, post }: Draft): DraftText {
   return { content: storable(content), title: storable(post?.title ?? "") };
 }
 
+/** Whether a draft is lost with its device: it has files, or another text than the account has. */
+export function isOnlyHere(draft: Draft, shared: DraftText = noText): boolean {
+  return draft.files.length > 0 || !isSameText(textOf(draft), shared);
+}
+
 /** The draft with another device's text. If that has sent it, the reply is over too. */
 export function withText(draft: Draft, { content, title }: DraftText): Draft {
   if (!content && !title) return { content, files: draft.files };

@@ -6,6 +6,7 @@ import { hostOf } from "../../core/account/home-links";
 import { expectsLogin, homeError } from "../../core/account/homes";
 import { otherServers } from "../../core/account/remotes";
 import { getStrings } from "../../core/i18n/strings";
+import { isOnlyHere } from "../../core/outbox/draft-text";
 import { client } from "../../core/start";
 import { ConfirmDialog } from "../../ui/dialog";
 import { openDialog } from "../../ui/dialog-host";
@@ -34,7 +35,9 @@ function run(): Promise<unknown> {
 /** Logs out, but asks first if the person would lose what they have written, or might never get in again. */
 export async function logOut(): Promise<unknown> {
   const home = await failingHome().catch(() => undefined);
-  const hasUnsent = client.drafts.size + client.outbox.size > 0;
+  const { drafts, outbox, store } = client;
+  const hasUnsent =
+    outbox.size > 0 || drafts.channels().some((id) => isOnlyHere(drafts.get(id), store.sharedDrafts.get(id)));
   if (!home && !hasUnsent) return run();
   return openDialog((close) => <LogOutDialog home={home} hasUnsent={hasUnsent} onClose={close} />);
 }
