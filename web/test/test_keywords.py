@@ -40,6 +40,24 @@ def test_a_keyword_notifies_and_stands_in_the_inbox(server, people):
     expect(inbox.get_by_role("tab", name="Mentions")).to_have_text("Mentions")
 
 
+def test_a_hit_returns_with_its_channel_and_after_a_block(server, people):
+    ada, bob, guild, channel, *_ = club(server, people)
+    bob.call("PATCH", "/users/@me/settings", {"notification_keywords": ["kiln"]})
+    other = ada.call("POST", f"/guilds/{guild}/channels", {"name": "other"})["id"]
+    ada.call("POST", f"/channels/{other}/messages", {"content": "in the kiln"})
+    button = bob.go(f"/channels/{guild}/{channel}").get_by_role("button", name="Inbox, 1 keyword match")
+    expect(button).to_be_visible()
+    ada.call("DELETE", f"/channels/{other}")
+    expect(button).to_have_count(0)
+    ada.call("POST", f"/guilds/{guild}/deleted/{other}/restore", {})
+    expect(button).to_be_visible()
+    block = f"/users/@me/relationships/{ada.call('GET', '/users/@me')['id']}"
+    bob.call("PUT", block, {"type": 2})
+    expect(button).to_have_count(0)
+    bob.call("DELETE", block)
+    expect(button).to_be_visible()
+
+
 def test_hits_in_posts_that_one_does_not_follow_are_among_the_unreads(server, people):
     ada, bob, guild, channel, *_ = club(server, people)
     bob.call("PATCH", "/users/@me/settings", {"notification_keywords": ["kiln"]})

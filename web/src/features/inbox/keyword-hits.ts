@@ -1,3 +1,4 @@
+import { hasReturned } from "../../core/channel-return";
 import { serverNow } from "../../core/clock";
 import { publish } from "../../core/event-bus";
 import { fill } from "../../core/fill";
@@ -16,6 +17,9 @@ const hitsQuery = declareQuery("/users/@me/keyword-hits", {
   events: ["KEYWORD_HITS_UPDATE", "RESUMED"],
   eventsIf: {
     ...Object.fromEntries(accessEvents.map((name) => [name, mayHaveLost])),
+    // A restored channel and the end of a block can bring hits back.
+    CHANNEL_CREATE: hasReturned,
+    RELATIONSHIP_REMOVE: () => true,
     RECENT_MENTION_DELETE: mayHaveLost,
     GUILD_MEMBER_UPDATE: ({ user }) => user.id === client.store.me.get()?.id,
     USER_SETTINGS_UPDATE: (changed) => "notification_keywords" in changed,
