@@ -115,7 +115,7 @@ package struct PostSearch: Sendable {
         try await database.run(Statement(Self.outdatedQuery, [.id(query.guild), .id(query.forum)])).first?.ids(0) ?? []
     }
 
-    /// The posts whose titles share two keywords with this one, or half of them. Rare words count most.
+    /// The posts whose titles share two keywords with this one, or half of them. Rare words count most, and then an answer.
     package func similar(to title: String, in forum: ChannelID) async throws(StoreError) -> Hits {
         let words = SearchWords.split(title)
         let stems = try await SearchStems(of: words, in: database)
@@ -252,7 +252,8 @@ package struct PostSearch: Sendable {
                 SELECT count(*), sum(1 / ln(2 + cardinality(ids))) AS score, min(length(title)) AS size
                 FROM search_posts JOIN words ON title @@ word WHERE post_id = c.id) shared
             WHERE (count >= 2 OR count * 2 >= cardinality($1)) AND EXISTS (SELECT FROM posts WHERE id = c.id)
-            ORDER BY score DESC, size, c.id DESC LIMIT \(similarLimit))
+            ORDER BY score DESC, (SELECT answer_id IS NULL FROM posts WHERE id = c.id), size, c.id DESC
+            LIMIT \(similarLimit))
         """, [.textArray, .text])
 
     private static let indexQuery = PreparedQuery(

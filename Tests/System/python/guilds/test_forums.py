@@ -172,6 +172,12 @@ def test_search_and_similar_posts(help_):
     assert ([hit[0]["id"] for hit in hits["messages"]], ids(hits)) == ([reply], [camera])
 
 
+def test_an_answered_post_leads_its_twins(help_):
+    answered, *_ = (post(help_.member, help_.forum, "The stove smokes") for _ in range(7))
+    help_.member.put(f"/channels/{answered}/answer", {"message_id": help_.owner.send(answered, "Open the flue")["id"]})
+    assert ids(help_.owner.get(f"{help_.threads}/similar", params={"name": "Stove smokes"}))[0] == answered
+
+
 def test_the_answer_and_the_lock(help_):
     owner, member = help_.owner, help_.member
     question, other = post(member, help_.forum), post(owner, help_.forum)
