@@ -135,6 +135,18 @@ test("deleted messages leave a channel read, and hide no later one", () => {
   assert.equal(isUnread(), true);
 });
 
+test("a restored message makes an unwatched channel unread again", () => {
+  const store = setup();
+  const { id } = message("30");
+  const states = [{ last_message_id: id }, { last_message_id: "0", deleted_up_to: id }, { last_message_id: id }].map(
+    (fields) => {
+      applyFake(store, "CHANNEL_UNREAD", { channel_id: "30", ...fields });
+      return store.unread({ channel: "30" }).unread;
+    },
+  );
+  assert.deepEqual(states, [true, false, true]);
+});
+
 test("a mark goes back only by hand, and the end of one's poll moves none", () => {
   const store = setup();
   applyFake(store, "MESSAGE_ACK", { channel_id: "30", message_id: "200" });
