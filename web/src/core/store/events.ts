@@ -320,9 +320,9 @@ export function putUser(store: MemoryStore, user: User): void {
 function putUnread(store: MemoryStore, { channel_id, last_message_id, deleted_up_to, followed }: ChannelUnread): void {
   if (followed) store.trackedThreads.put(channel_id, true);
   if (last_message_id !== "0") advanceLastMessage(store, channel_id, last_message_id);
+  // Only a watched channel gets CHANNEL_HISTORY_UPDATE when its last message is restored.
+  if (store.deletedTails.peek(channel_id)?.deleted_up_to === last_message_id) store.deletedTails.delete(channel_id);
   if (deleted_up_to) store.deletedTails.put(channel_id, { channel_id, last_message_id, deleted_up_to });
-  // That message has been restored. Only a watched channel gets CHANNEL_HISTORY_UPDATE for it.
-  else if (store.deletedTails.peek(channel_id)?.deleted_up_to === last_message_id) store.deletedTails.delete(channel_id);
 }
 
 function putGuild(store: MemoryStore, d: GuildCreate | { id: Id; unavailable: true }): void {
