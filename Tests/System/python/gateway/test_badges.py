@@ -329,6 +329,16 @@ def test_an_own_message_in_a_dm_is_acked(club):
         session.expect("MESSAGE_ACK", channel_id=dm, message_id=own)
 
 
+def test_an_archived_thread_is_unread_for_who_joins_it(club):
+    owner, thread = club.owner, start(club.member, make_channel(club))
+    (last,) = say(club.member, thread, "question")
+    owner.patch(f"/channels/{thread}", {"archived": True})
+    tab = Tab(owner)
+    owner.put(f"/channels/{thread}/thread-members/@me")
+    tab.session.expect("CHANNEL_UNREAD", channel_id=thread, last_message_id=last, followed=True)
+    assert unread_threads(owner) == {thread: owner.id}
+
+
 def test_an_unloaded_thread_is_unread_again_after_a_new_reply(own_cluster):
     cluster = own_cluster(1)
     node, owner, member = cluster.nodes[0], person_on(cluster.nodes[0]), person_on(cluster.nodes[0])

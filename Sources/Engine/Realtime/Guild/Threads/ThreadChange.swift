@@ -104,13 +104,14 @@ extension GuildThreads {
         let updated = GuildEvent(.threadUpdate, audience: state.audience(of: thread.id)) { thread.write(to: &$0) }
         guard !wasActive, state.threads.active.contains(thread.id) else { return [updated] }
         // Clients forget archived threads, and with them who had joined.
-        return [updated]
-            + state.presentMembers(of: thread).map { userID in
-                GuildEvent.object(.threadMemberUpdate, audience: .users([userID])) { writer in
-                    thread.writeThreadMember(userID, to: &writer)
-                    writer.field("guild_id", state.id)
-                }
-            }
+        return [updated] + state.presentMembers(of: thread).map { memberEvent(of: thread, for: $0, state) }
+    }
+
+    private static func memberEvent(of thread: Channel, for userID: UserID, _ state: GuildState) -> GuildEvent {
+        GuildEvent.object(.threadMemberUpdate, audience: .users([userID])) { writer in
+            thread.writeThreadMember(userID, to: &writer)
+            writer.field("guild_id", state.id)
+        }
     }
 
     static func delete(thread id: ChannelID, _ state: inout GuildState) -> [GuildEvent] {
@@ -127,9 +128,13 @@ extension GuildThreads {
     ) -> [GuildEvent] {
         for userID in users { state.threads.join(id, userID, at: moment, onlyFollows: onlyFollows) }
         guard let thread = state.threads[id] else { return [] }
-        // Clients hold active threads only.
-        let welcomes = (state.threads.active.contains(id) ? users : []).map { userID in
-            GuildEvent(.threadCreate, audience: .users([userID])) { thread.write(to: &$0, reader: userID) }
+        let welcomes = users.compactMap { userID -> GuildEvent? in
+            if state.threads.active.contains(id) {
+                return GuildEvent(.threadCreate, audience: .users([userID])) { thread.write(to: &$0, reader: userID) }
+            }
+            // A client holds an archived thread only while it is unread, which this event makes its session check.
+            let isTold = !state.botIDs.contains(userID) && state.sees(userID, thread)
+            return isTold ? memberEvent(of: thread, for: userID, state) : nil
         }
         return welcomes + [membersEvent(of: thread, added: users, &state)]
     }
