@@ -329,8 +329,10 @@ def test_an_own_message_in_a_dm_is_acked(club):
         session.expect("MESSAGE_ACK", channel_id=dm, message_id=own)
 
 
-def test_an_archived_thread_is_unread_for_who_joins_it(club):
-    owner, thread = club.owner, start(club.member, make_channel(club))
+def test_an_archived_post_is_unread_for_who_joins_it(club):
+    owner = club.owner
+    forum = owner.post(f"/guilds/{club.guild}/channels", {"name": "help", "type": 15})["id"]
+    thread = club.member.post(f"/channels/{forum}/threads", {"name": "Smoke", "message": {"content": "Why?"}})["id"]
     (last,) = say(club.member, thread, "question")
     owner.patch(f"/channels/{thread}", {"archived": True})
     tab = Tab(owner)

@@ -160,19 +160,21 @@ def test_an_undo_takes_the_post_to_the_channel_without_its_title(desk, person):
 def test_a_ban_reaches_the_post_and_restoring_returns_no_original(desk):
     owner, question = desk.owner, upload(desk.member, desk.channel, b"the log")
 
-    def restore():
+    def restore(channel, message):
         [item] = owner.get(f"/guilds/{desk.guild}/deleted?type=messages")
         owner.post(f"/guilds/{desk.guild}/deleted/{item['id']}/restore")
         until(lambda: owner.get(f"/guilds/{desk.guild}/deleted?type=messages") == [])
+        # The item leaves the list before its messages are back.
+        until(lambda: owner.request("GET", f"/channels/{channel}/messages/{message}").is_success)
 
     desk.moderator.delete(f"/channels/{desk.channel}/messages/{question['id']}")
     assert desk.moderator.refusal(*request(desk, question)) == (404, 10008)
-    restore()
+    restore(desk.channel, question["id"])
     post = move(desk, question)
     owner.put(f"/guilds/{desk.guild}/bans/{desk.member.id}", {"delete_message_seconds": 3600})
     until(lambda: posts(desk) == [])
     assert owner.refusal("GET", f"/channels/{post}/messages/{post}")[0] == 404
-    restore()
+    restore(post, post)
     until(lambda: posts(desk) == [post])
     assert download(desk, first(desk, post)).content == b"the log"
     assert [one["type"] for one in owner.get(f"/channels/{desk.channel}/messages")] == [200]
