@@ -80,7 +80,7 @@ def test_a_copied_link_opens_without_a_login(scene, server, people):
     show_picture(ada, ben, place)
     hold(ada.page, log(ada.page).locator(".picture.there"))
     item(ada.page, "Copy link").tap()
-    link = ada.page.wait_for_function("window.copied").json_value()
+    link = ada.page.wait_for_function("() => window.copied").json_value()
     stranger = people("cy", server.nodes[0]).go(PLAIN)
     statuses = [stranger.evaluate("(url) => fetch(url).then((got) => got.status)", url) for url in (link, link.split("?")[0])]
     assert statuses == [200, 404]
